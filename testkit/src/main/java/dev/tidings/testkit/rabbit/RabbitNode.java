@@ -3,6 +3,7 @@ package dev.tidings.testkit.rabbit;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.testkit.internal.process.Watchdog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Needs an installed RabbitMQ ({@code apt-get install rabbitmq-server}) and about five seconds to start. A test that
  * only needs a broker uses {@link #shared()}. A test that kills, stops or configures a node starts its own and closes
- * it. Nodes that still run at the end of the JVM are killed.
+ * it. Nodes that still run at the end of the JVM are killed, even if the JVM itself is killed.
  *
  * <p>Thread-safe. Every method is bounded in time.
  */
@@ -203,6 +204,7 @@ public final class RabbitNode implements AutoCloseable {
             if (closed || jvmEnds) throw new IllegalStateException("the RabbitMQ node on port " + port + " is closed");
             Process child = program.get();
             children.add(child);
+            Watchdog.over(child);
             return child;
         }
     }

@@ -1,5 +1,6 @@
 package dev.tidings.testkit.rabbit;
 
+import dev.tidings.testkit.internal.process.OwnSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,9 @@ final class RabbitPrograms {
 
     /** Limits the node's Erlang distribution to loopback. */
     private static final String LOOPBACK_ONLY = "-kernel inet_dist_use_interface {127,0,0,1}";
+
+    /** The broker has these settings by default, but {@code rabbitmqctl} does not. */
+    private static final String NO_BUSY_WAITS = "+sbwt none +sbwtdcpu none +sbwtdio none";
 
     private static final Duration CTL_DEADLINE = Duration.ofMinutes(2);
 
@@ -61,7 +65,7 @@ final class RabbitPrograms {
                 Map.entry("RABBITMQ_ALLOW_INPUT", "1"),
                 Map.entry("RABBITMQ_SERVER_START_ARGS", "-noinput"),
                 Map.entry("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", LOOPBACK_ONLY),
-                Map.entry("RABBITMQ_CTL_ERL_ARGS", LOOPBACK_ONLY),
+                Map.entry("RABBITMQ_CTL_ERL_ARGS", LOOPBACK_ONLY + " " + NO_BUSY_WAITS),
                 // 0 lets the system choose; the default is a range of eleven ports for the whole machine.
                 Map.entry("RABBITMQ_CTL_DIST_PORT_MIN", "0"),
                 Map.entry("RABBITMQ_CTL_DIST_PORT_MAX", "0"));
@@ -152,8 +156,9 @@ final class RabbitPrograms {
         }
     }
 
+    /** Erlang often yields its CPU. In one session with busy JVMs, it needs a minute for the work of a second. */
     private ProcessBuilder process(List<String> command) {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+        ProcessBuilder builder = OwnSession.of(command).directory(directory.toFile());
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("RABBITMQ_") || name.startsWith("ERL_"));
         environment.remove("NOTIFY_SOCKET");
