@@ -468,7 +468,11 @@
       <!-- PIT changes a module's classes in one place at a time and looks which test notices: docs/proof/mutation.md. -->
       <id>mutation</id>
       <properties>
-        <mutation.timeout>8000</mutation.timeout>
+        <!-- In milliseconds, beyond the test's usual time. It includes the start of a broker or a database. -->
+        <mutation.timeout>60000</mutation.timeout>
+        <!-- In seconds. Many mutants show only as a wait that does not end. -->
+        <mutation.patience>15</mutation.patience>
+        <mutation.threads>2</mutation.threads>
         <!-- Some tests read the log. -->
         <mutation.log>off</mutation.log>
       </properties>
@@ -492,6 +496,7 @@
                 <targetTests>${mutation.by}</targetTests>
                 <excludedGroups>${tests.excluded}</excludedGroups>
                 <timeoutConstant>${mutation.timeout}</timeoutConstant>
+                <threads>${mutation.threads}</threads>
                 <parseSurefireConfig>false</parseSurefireConfig>
                 <skipFailingTests>true</skipFailingTests>
                 <jvmArgs>
@@ -499,6 +504,8 @@
                   <arg>java.base/java.lang=ALL-UNNAMED</arg>
                   <arg>-Djdk.trackAllThreads=false</arg>
                   <arg>-Dorg.slf4j.simpleLogger.defaultLogLevel=${mutation.log}</arg>
+                  <arg>-Djunit.jupiter.extensions.autodetection.enabled=true</arg>
+                  <arg>-Dtidings.patience.seconds=${mutation.patience}</arg>
                   <arg>-Xmx1g</arg>
                 </jvmArgs>
                 <outputFormats>

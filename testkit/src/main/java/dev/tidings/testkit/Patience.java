@@ -16,8 +16,11 @@ public final class Patience implements BeforeAllCallback {
     /** The configuration parameter: the timeout in seconds. */
     public static final String PARAMETER = "tidings.patience.seconds";
 
-    /** The time limit of a contract suite for one condition. Only an implementation that hangs reaches it. */
-    public static final Duration OF_CONTRACTS = Duration.ofMinutes(2);
+    /**
+     * The time limit of a contract suite for one condition. Only an implementation that hangs reaches it. Default: two
+     * minutes. The system property {@value #PARAMETER} sets another limit.
+     */
+    public static final Duration OF_CONTRACTS = Duration.ofSeconds(Long.getLong(PARAMETER, 120));
 
     /** The time limit for one case of a contract suite, in seconds. */
     public static final long LONGEST_CASE = 900;

@@ -55,7 +55,7 @@ public final class BrokerSteps {
     }
 
     static PublishOutcome outcome(CompletionStage<PublishOutcome> verdict) {
-        return verdict.toCompletableFuture().join();
+        return assertThat(verdict).succeedsWithin(Patience.OF_CONTRACTS).actual();
     }
 
     static PublishOutcome confirmed() {

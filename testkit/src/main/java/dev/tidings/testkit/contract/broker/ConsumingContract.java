@@ -211,6 +211,22 @@ interface ConsumingContract {
         }
     }
 
+    @Test
+    default void a_consumer_from_before_the_start_gets_messages() {
+        var names = Names.fresh();
+        var received = Received.acked();
+        try (var broker = fixture().connect()) {
+            broker.declare(names.topology());
+            broker.consume(names.queue(), 65_535, received);
+
+            broker.start();
+            eventually().until(broker::takesMessages);
+            publishText(broker, names, "early");
+
+            eventually().until(() -> received.count() == 1);
+        }
+    }
+
     private static Set<String> union(List<String> some, List<String> others) {
         var all = new HashSet<>(some);
         all.addAll(others);

@@ -14,11 +14,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.Message;
+import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.Inbox;
@@ -275,5 +277,26 @@ interface DeadLettersContract {
         assertThat(letters().discarded(ALL, 0, 10))
                 .extracting(letter -> steps().body(letter.id()))
                 .containsExactly("young");
+    }
+
+    @Test
+    default void a_discard_spares_letters_of_another_age() throws Exception {
+        steps().die("just now");
+
+        assertThat(letters().discard(ALL.olderThan(StoreSteps.LONG), "too old")).isZero();
+        assertThat(letters().discard(ALL.youngerThan(Duration.ZERO), "too young"))
+                .isZero();
+        assertThat(letters().discard(ALL.youngerThan(StoreSteps.LONG), "young")).isEqualTo(1);
+    }
+
+    @Test
+    default void a_dead_letter_keeps_all_its_properties() throws Exception {
+        var properties = new MessageProperties(
+                "text/plain", "gzip", "id", "correlation", "replies", "type", "app", Instant.EPOCH, Map.of("a", "b"));
+        steps().die(UnhandledMessage.unreadable(new IncomingMessage(QUEUE, "", "", properties, new byte[1])));
+
+        var found = letters().find(steps().dead().getFirst().id()).orElseThrow();
+
+        assertThat(found.properties()).isEqualTo(properties);
     }
 }

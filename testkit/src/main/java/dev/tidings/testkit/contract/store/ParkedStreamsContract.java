@@ -120,4 +120,21 @@ interface ParkedStreamsContract {
                 .containsExactly(tuple("mails", 0L, 1), tuple("orders", newest, 0));
         assertThat(orders.progress().newest()).isEqualTo(newest);
     }
+
+    @Test
+    default void an_event_is_applied_once_passed_and_not_parked() throws SQLException {
+        var orders = projection("orders");
+        var events = new EventSteps(fixture());
+        events.append(ORDER, ExpectedVersion.any(), "1", "2", "3", "4");
+        long third = events.read(ORDER, 2, 1).getFirst().position();
+        assertThat(orders.hasApplied(ORDER, 1)).isFalse();
+
+        orders.change(orders.claim("one", LONG), open -> orders.advance(open, third));
+        assertThat(orders.hasApplied(ORDER, 3)).isTrue();
+        assertThat(orders.hasApplied(ORDER, 4)).isFalse();
+
+        park(orders, parked(ORDER, "no such customer"));
+        assertThat(orders.hasApplied(ORDER, 2)).isTrue();
+        assertThat(orders.hasApplied(ORDER, 3)).isFalse();
+    }
 }

@@ -94,6 +94,10 @@ final class ProjectionSteps {
         }
     }
 
+    boolean hasApplied(StreamId stream, long version) {
+        return log().hasApplied(name, stream, version);
+    }
+
     boolean retry(StreamId stream) {
         return fixture.store().projections().retry(name, stream);
     }

@@ -346,7 +346,10 @@ interface SagaContract {
         assertThat(store().due(CONTRACT, 10).ids()).containsExactly(saga.id());
 
         var heard = locked(saga.id()).saga();
-        transact(fixture(), connection -> store().applyRequest(connection, heard.dueAt(due), entry("cancelled")));
+        StoreSteps.InTransaction<Boolean> apply =
+                connection -> store().applyRequest(connection, heard.dueAt(due), entry("cancelled"));
+        assertThat(transact(fixture(), apply)).isTrue();
+        assertThat(transact(fixture(), apply)).as("with a stale revision").isFalse();
 
         assertThat(locked(saga.id()).asked()).isNull();
         assertThat(store().due(CONTRACT, 10).ids()).isEmpty();
