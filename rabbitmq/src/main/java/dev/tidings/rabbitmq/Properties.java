@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.LongString;
-import com.rabbitmq.client.impl.Frame;
+import com.rabbitmq.client.impl.ValueWriter;
 import dev.tidings.MessageProperties;
 import dev.tidings.spi.OutgoingMessage;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Date;
 import java.util.HashMap;
@@ -111,6 +113,8 @@ final class Properties {
     /**
      * Returns why the client cannot write a message, or null if it can. Otherwise the client would throw after it has
      * counted the message, and its count would differ from the broker's.
+     *
+     * @param frameMax bytes of a frame; 0 for no limit
      */
     static @Nullable String misfit(OutgoingMessage message, int frameMax) {
         var properties = message.properties();
@@ -125,13 +129,20 @@ final class Properties {
                 || isLong(properties.appId())) return "a property or the routing key is longer than 255 bytes";
         if (isShortText(properties.headers())) return null;
         try {
-            long size = Frame.tableSize(outgoing(properties.headers()));
-            return size <= frameMax - OTHER_PROPERTIES
+            int size = writtenSize(properties.headers());
+            return frameMax == 0 || size <= frameMax - OTHER_PROPERTIES
                     ? null
                     : "the headers have " + size + " bytes, but must fit in one frame of " + frameMax;
         } catch (IllegalArgumentException | IOException e) {
             return "a header cannot be written: " + e.getMessage();
         }
+    }
+
+    /** Uses the client's own writer, because only a write checks all limits, such as the length of a name. */
+    private static int writtenSize(Map<String, Object> headers) throws IOException {
+        var counter = new DataOutputStream(OutputStream.nullOutputStream());
+        new ValueWriter(counter).writeTable(outgoing(headers));
+        return counter.size() - Integer.BYTES;
     }
 
     /** Returns whether all headers are text, which needs no conversion. */

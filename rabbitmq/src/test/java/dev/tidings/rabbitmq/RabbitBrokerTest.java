@@ -359,6 +359,21 @@ class RabbitBrokerTest {
                     .hasMessageNotContaining("s3cret");
     }
 
+    @Test
+    void a_long_header_name_does_not_affect_other_publishes() {
+        declared(Topology.empty().queue("bystander.queue"));
+        var odd = MessageProperties.none().headers(Map.of("n".repeat(256), "value"));
+
+        for (int i = 0; i < 20; i++) {
+            var bystander =
+                    broker.publish(new OutgoingMessage("", "bystander.queue", MessageProperties.none(), new byte[1]));
+            var refused = broker.publish(new OutgoingMessage("", "bystander.queue", odd, new byte[1]));
+
+            assertThat(bystander.toCompletableFuture().join()).isEqualTo(new PublishOutcome.Confirmed());
+            assertThat(refused.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Refused.class);
+        }
+    }
+
     private void declared(Topology topology) {
         var declared = broker.declare(topology).toCompletableFuture();
         await().until(declared::isDone);
