@@ -153,7 +153,7 @@ class AcksTest {
         return LongStream.rangeClosed(1, count).mapToObj(acks::delivered).toList();
     }
 
-    private static ScheduledExecutorService clockThatNeverRings() {
+    static ScheduledExecutorService clockThatNeverRings() {
         return (ScheduledExecutorService) Proxy.newProxyInstance(
                 AcksTest.class.getClassLoader(),
                 new Class<?>[] {ScheduledExecutorService.class},
@@ -171,6 +171,32 @@ class AcksTest {
         acks.ack(acks.delivered(1));
 
         await().until(() -> frames.contains("abort"));
+    }
+
+    @Test
+    void acks_that_wait_for_a_slow_write_all_leave() {
+        var acks = new Acks(channel(), 1, clock, () -> {});
+        var tags = delivered(acks, 4);
+        whileAcking = () -> {
+            whileAcking = () -> {};
+            for (var tag : tags.subList(1, 4)) {
+                var handler = Thread.ofPlatform().start(() -> acks.ack(tag));
+                await().until(() -> handler.getState() == Thread.State.WAITING || !handler.isAlive());
+            }
+        };
+
+        acks.ack(tags.getFirst());
+
+        await().until(() -> frames.equals(List.of("ack 1", "ack 4 many")));
+    }
+
+    @Test
+    void a_message_behind_an_unsettled_one_is_acked_alone() {
+        var acks = new Acks(channel(), 1, clock, () -> {});
+
+        acks.ack(delivered(acks, 2).getLast());
+
+        assertThat(frames).containsExactly("ack 2");
     }
 
     /** Long enough for a thread that nothing blocks. */

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tidings.MessageProperties;
 import dev.tidings.spi.OutgoingMessage;
 import java.util.ArrayList;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InFlightTest {
 
@@ -51,7 +54,36 @@ class InFlightTest {
     void a_number_out_of_turn_is_a_fault() {
         add(1);
 
-        assertThatThrownBy(() -> add(3)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> add(3))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage("publish 3 follows 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {256, 600})
+    void a_full_ring_keeps_each_publish_once(int count) {
+        add(1);
+        inFlight.remove(1);
+        var all = LongStream.range(2, 2 + count).mapToObj(this::add).toList();
+
+        assertThat(inFlight.highest()).isEqualTo(count + 1);
+        assertThat(inFlight.get(count + 2)).isNull();
+        assertThat(inFlight.remove(count + 2)).isNull();
+        assertThat(inFlight.matching(any -> true))
+                .extracting(InFlight.Numbered::publish)
+                .isEqualTo(all);
+    }
+
+    @Test
+    void the_ring_also_grows_after_many_turns() {
+        for (int number = 1; number <= 1_000; number++) {
+            add(number);
+            inFlight.remove(number);
+        }
+
+        var all = LongStream.rangeClosed(1_001, 1_300).mapToObj(this::add).toList();
+
+        assertThat(inFlight.get(1_001)).isSameAs(all.getFirst());
     }
 
     private Publish add(long number) {

@@ -2,54 +2,32 @@ package dev.tidings.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Connection;
 import dev.tidings.MessageProperties;
-import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Every suspect gets a verdict, even if its trial fails. */
 class IsolationTest {
 
-    @TempDir
-    static Path directory;
-
-    private static EmbeddedBroker embedded;
-
     private final List<Publish> culprits = new CopyOnWriteArrayList<>();
     private Connection connection;
-    private int opened;
-
-    @BeforeAll
-    static void startBroker() {
-        embedded = EmbeddedBroker.at(directory).port(0).start();
-    }
-
-    @AfterAll
-    static void endBroker() {
-        embedded.close();
-    }
+    private final List<ConfirmingChannel> opened = new ArrayList<>();
 
     @BeforeEach
     void connect() throws Exception {
-        var factory = GatheredWrites.factory();
-        factory.setPort(embedded.port());
-        factory.setAutomaticRecoveryEnabled(false);
-        connection = factory.newConnection();
+        connection = SharedBroker.connect();
     }
 
     @AfterEach
@@ -66,6 +44,7 @@ class IsolationTest {
         new Isolation(this::open, (publish, refusal) -> culprits.add(publish)).resolve(suspects);
 
         assertThat(culprits).containsExactly(suspects.get(3), suspects.get(8));
+        assertThat(opened).noneMatch(ConfirmingChannel::isOpen);
         for (var each : suspects)
             assertThat(outcome(each))
                     .isInstanceOf(
@@ -91,7 +70,7 @@ class IsolationTest {
         var isolation = new Isolation(
                 closed -> {
                     var channel = open(closed);
-                    if (opened == 2) connection.abort();
+                    if (opened.size() == 2) connection.abort();
                     return channel;
                 },
                 (publish, refusal) -> culprits.add(publish));
@@ -107,7 +86,7 @@ class IsolationTest {
         var suspects = suspects(8);
         var isolation = new Isolation(
                 closed -> {
-                    if (opened == 1) throw new LinkageError("as this test wants it");
+                    if (opened.size() == 1) throw new LinkageError("as this test wants it");
                     return open(closed);
                 },
                 (publish, refusal) -> culprits.add(publish));
@@ -134,9 +113,26 @@ class IsolationTest {
         assertThat(outcome(publish)).isInstanceOf(PublishOutcome.NotSent.class);
     }
 
+    @Test
+    void suspects_that_a_trial_never_wrote_are_tried_again() throws Exception {
+        var suspects = suspects(2);
+        Isolation.Channels firstIsClosed = listener -> {
+            var channel = open(listener);
+            if (opened.size() == 1) {
+                channel.add(to("missing"));
+                await().until(() -> !channel.isOpen());
+            }
+            return channel;
+        };
+
+        new Isolation(firstIsClosed, (publish, refusal) -> {}).resolve(suspects);
+
+        assertThat(suspects).allMatch(each -> outcome(each) instanceof PublishOutcome.Unroutable);
+    }
+
     private ConfirmingChannel open(ConfirmingChannel.Listener listener) throws IOException {
-        opened++;
-        return ConfirmingChannel.open(connection, Duration.ofMinutes(5), listener);
+        opened.add(ConfirmingChannel.open(connection, Duration.ofMinutes(5), listener));
+        return opened.getLast();
     }
 
     private static List<Publish> suspects(int count) {

@@ -15,12 +15,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Failed logins. Only an answer of the broker is a refusal. */
 class LoginTest {
@@ -29,22 +25,9 @@ class LoginTest {
     private static final int FRAME_HEADER = 7;
     private static final int SIZE_AT = 3;
 
-    @TempDir
-    static Path directory;
-
-    private static EmbeddedBroker embedded;
+    private final EmbeddedBroker embedded = SharedBroker.started();
 
     private final AtomicInteger logins = new AtomicInteger();
-
-    @BeforeAll
-    static void startBroker() {
-        embedded = EmbeddedBroker.at(directory).port(0).start();
-    }
-
-    @AfterAll
-    static void endBroker() {
-        embedded.close();
-    }
 
     @Test
     void a_lost_connection_is_not_a_refused_login() throws Exception {

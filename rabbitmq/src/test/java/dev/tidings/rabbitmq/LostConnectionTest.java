@@ -10,35 +10,18 @@ import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The verdicts on publishes without a confirm. */
 class LostConnectionTest {
 
-    @TempDir
-    static Path directory;
-
-    private static EmbeddedBroker embedded;
+    private final EmbeddedBroker embedded = SharedBroker.started();
     private CutConnections proxy;
-
-    @BeforeAll
-    static void startBroker() {
-        embedded = EmbeddedBroker.at(directory).port(0).start();
-    }
-
-    @AfterAll
-    static void endBroker() {
-        embedded.close();
-    }
 
     @BeforeEach
     void openProxy() {
@@ -114,6 +97,23 @@ class LostConnectionTest {
             assertThat(second.join()).isEqualTo(new PublishOutcome.Confirmed());
             publisher.join();
         }
+    }
+
+    @Test
+    void a_close_settles_open_publishes_and_takes_no_more() throws Exception {
+        var broker = connected(Duration.ofHours(1), 256);
+        assertThat(broker.takesMessages()).isTrue();
+        proxy.freeze();
+        var open = publish(broker);
+
+        var closing = Thread.ofPlatform().start(broker::close);
+        await().until(() -> closing.getState() == Thread.State.TIMED_WAITING || !closing.isAlive());
+        proxy.thaw();
+        closing.join();
+
+        assertThat(open).isDone();
+        assertThat(broker.takesMessages()).isFalse();
+        assertThat(publish(broker)).isCompletedWithValue(new PublishOutcome.NotSent("this broker client is closed"));
     }
 
     private Broker connected(Duration confirmTimeout, int maxInFlight) {

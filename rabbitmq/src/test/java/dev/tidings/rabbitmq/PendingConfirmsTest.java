@@ -151,6 +151,28 @@ class PendingConfirmsTest {
         assertThat(outcomeOf(publish)).isEqualTo(new PublishOutcome.Confirmed());
     }
 
+    @Test
+    void a_return_followed_by_a_nack_is_unroutable() {
+        var unroutable = expect(1, "one");
+
+        confirms.returned(
+                "e", "k", new BasicProperties.Builder().messageId("one").build());
+        confirms.nacked(1, false);
+
+        assertThat(outcomeOf(unroutable)).isEqualTo(new PublishOutcome.Unroutable("e", "k"));
+    }
+
+    @Test
+    void a_second_nack_lets_the_first_one_count() {
+        var first = expect(1, "one");
+        expect(2, "two");
+
+        confirms.nacked(1, false);
+        confirms.nacked(2, false);
+
+        assertThat(outcomeOf(first)).isInstanceOf(PublishOutcome.Refused.class);
+    }
+
     private Publish expect(long number, @Nullable String id) {
         var properties =
                 id == null ? MessageProperties.none() : MessageProperties.none().messageId(id);

@@ -23,4 +23,22 @@ class PublishTest {
         assertThat(publish.settled()).isCompletedWithValue(new PublishOutcome.Confirmed());
         assertThat(places.availablePermits()).isEqualTo(1);
     }
+
+    @Test
+    void only_the_first_caller_claims_a_publish() {
+        var publish = new Publish(new OutgoingMessage("e", "k", MessageProperties.none(), new byte[0]), () -> {});
+
+        assertThat(publish.claim()).isTrue();
+        assertThat(publish.claim()).isFalse();
+    }
+
+    @Test
+    void an_unknown_outcome_says_how_long_it_waited() {
+        var publish = new Publish(new OutgoingMessage("e", "k", MessageProperties.none(), new byte[0]), () -> {});
+
+        publish.written(System.nanoTime() - Duration.ofDays(1_000).toNanos());
+
+        assertThat(((PublishOutcome.Unknown) publish.unknown()).waited().toDays())
+                .isEqualTo(1_000);
+    }
 }

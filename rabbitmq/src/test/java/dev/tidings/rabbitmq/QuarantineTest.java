@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.MessageProperties;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
+import dev.tidings.testkit.contract.store.StoreSteps;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Test;
 class QuarantineTest {
 
     private static final PublishOutcome CONFIRMED = new PublishOutcome.Confirmed();
+    private static final Isolation.Refusal FORBIDDEN = new Isolation.Refusal(403, "ACCESS_REFUSED");
+    private static final Isolation.Refusal TOO_LARGE = new Isolation.Refusal(406, "message size 100 is too large");
 
     private final List<Publish> forwarded = new CopyOnWriteArrayList<>();
 
@@ -72,6 +76,114 @@ class QuarantineTest {
         assertThat(forwarded).isEqualTo(publishes.subList(1, 6));
     }
 
+    @Test
+    void a_refused_route_spares_waiting_publishes_of_other_routes() throws Exception {
+        var publishes = List.of(publish(), publish("other", 0), publish());
+
+        tryAll(publishes, first -> FORBIDDEN);
+
+        assertThat(outcomes(publishes)).containsExactly(FORBIDDEN.outcome(), CONFIRMED, FORBIDDEN.outcome());
+    }
+
+    @Test
+    void a_refused_size_spares_smaller_publishes_of_its_route() throws Exception {
+        var publishes = List.of(publish("shut", 100), publish("shut", 99));
+
+        var quarantine = tryAll(publishes, first -> TOO_LARGE);
+
+        assertThat(outcomes(publishes)).containsExactly(TOO_LARGE.outcome(), CONFIRMED);
+        assertThat(quarantine.takes(publish("open", 99))).isFalse();
+        assertThat(quarantine.takes(publish("open", 100))).isTrue();
+    }
+
+    @Test
+    void a_lost_connection_ends_all_waiting_publishes() throws Exception {
+        var publishes = List.of(publish(), publish("other", 0));
+
+        tryAll(publishes, first -> {
+            throw new IOException("lost");
+        });
+
+        assertThat(outcomes(publishes)).hasOnlyElementsOfType(PublishOutcome.NotSent.class);
+    }
+
+    @Test
+    void an_unanswered_trial_releases_no_other_publish() throws Exception {
+        var publishes = List.of(publish(), publish(), publish("other", 0));
+
+        tryAll(publishes, first -> {
+            first.settle(Publish.AGAIN);
+            return null;
+        });
+
+        assertThat(outcomes(publishes)).containsExactly(Publish.AGAIN, CONFIRMED, CONFIRMED);
+        assertThat(forwarded).isEmpty();
+    }
+
+    @Test
+    void a_raised_size_limit_ends_the_quarantine() {
+        var quarantine = new Quarantine(QuarantineTest::confirm, this::forward);
+        quarantine.refused(publish("open", 100), TOO_LARGE);
+
+        assertThat(quarantine.takes(publish("open", 100))).isTrue();
+
+        await().until(() -> !quarantine.takes(publish("open", 100)));
+    }
+
+    @Test
+    void only_the_latest_thousand_routes_are_remembered() {
+        var quarantine = suspicious(publish -> FORBIDDEN);
+
+        for (int i = 0; i < 1_000; i++) quarantine.refused(publish("shut" + i, 0), FORBIDDEN);
+
+        assertThat(quarantine.takes(publish())).isFalse();
+        assertThat(quarantine.takes(publish("shut0", 0))).isTrue();
+    }
+
+    @Test
+    void trials_begin_again_after_an_idle_time() throws Exception {
+        var worker = new CompletableFuture<Thread>();
+        var quarantine = suspicious(publish -> {
+            worker.complete(Thread.currentThread());
+            return FORBIDDEN;
+        });
+        quarantine.takes(publish());
+        worker.get().join();
+
+        var later = publish();
+        quarantine.takes(later);
+
+        assertThat(later.settled().get()).isEqualTo(FORBIDDEN.outcome());
+    }
+
+    /** Tries the first publish while all others wait. Their own trials succeed. */
+    private Quarantine tryAll(List<Publish> publishes, Quarantine.Trial first) {
+        var begun = new CountDownLatch(1);
+        var allWait = new CountDownLatch(1);
+        var quarantine = new Quarantine(
+                publish -> {
+                    if (!publish.equals(publishes.getFirst())) return confirm(publish);
+                    begun.countDown();
+                    awaitUninterruptibly(allWait);
+                    return first.of(publish);
+                },
+                this::forward);
+        for (var publish : publishes) {
+            quarantine.refused(publish, FORBIDDEN);
+            assertThat(quarantine.takes(publish)).isTrue();
+            awaitUninterruptibly(begun);
+        }
+        StoreSteps.forAWhile()
+                .until(() -> publishes.stream().noneMatch(each -> each.settled().isDone()));
+        allWait.countDown();
+        return quarantine;
+    }
+
+    private static List<PublishOutcome> outcomes(List<Publish> publishes) {
+        await().until(() -> publishes.stream().allMatch(each -> each.settled().isDone()));
+        return publishes.stream().map(each -> each.settled().join()).toList();
+    }
+
     private @Nullable Runnable late;
 
     /** Publishes another message while the first one leaves. It must not overtake the waiting ones. */
@@ -85,7 +197,7 @@ class QuarantineTest {
 
     private Quarantine suspicious(Quarantine.Trial trial) {
         var quarantine = new Quarantine(trial, this::forward);
-        quarantine.refused(publish(), new Isolation.Refusal(403, "ACCESS_REFUSED"));
+        quarantine.refused(publish(), FORBIDDEN);
         return quarantine;
     }
 
@@ -95,7 +207,11 @@ class QuarantineTest {
     }
 
     private static Publish publish() {
-        return new Publish(new OutgoingMessage("shut", "any", MessageProperties.none(), new byte[0]), () -> {});
+        return publish("shut", 0);
+    }
+
+    private static Publish publish(String exchange, int bytes) {
+        return new Publish(new OutgoingMessage(exchange, "any", MessageProperties.none(), new byte[bytes]), () -> {});
     }
 
     private static void awaitUninterruptibly(CountDownLatch latch) {

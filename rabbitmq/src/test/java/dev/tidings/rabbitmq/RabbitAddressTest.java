@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.ConfigurationException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,9 @@ class RabbitAddressTest {
         "amqps://u:p@rabbit, rabbit:5671",
         "amqp://rabbit, rabbit:5672",
         "amqp://rabbit/, rabbit:5672",
+        "amqp://rabbit:1, rabbit:1",
+        "amqp://rabbit:65535?heartbeat=3600&channel_max=1, rabbit:65535",
+        "amqp://:@rabbit, rabbit:5672",
         "AMQP://rabbit, rabbit:5672",
         "amqp://u:p:q@rabbit, rabbit:5672",
         "amqp://u:p@[::1]:5673, [::1]:5673",
@@ -73,6 +78,9 @@ class RabbitAddressTest {
                 "amqp://user:s3c?ret@host",
                 "amqp://user:5672/s3cret@host/vhost",
                 "amqp://user:s3c ret@host",
+                "amqp://user:s3c\"ret@host",
+                "amqp://@user:s3cret@host",
+                "amqp://#user:s3cret@host",
                 "amqp://user:s3c\tret@host",
             })
     void an_unencoded_password_is_refused_with_the_remedy(String address) {
@@ -99,6 +107,7 @@ class RabbitAddressTest {
         "amqp://user:s3cret@host:65536, must be a number from 1 to 65535",
         "amqp://user:s3cret, must be a number from 1 to 65535",
         "amqp://s3cret@host, a user but no password",
+        "amqp://@host, a user but no password",
         "amqp://user:%s3cret@host, a % that is not followed by two hexadecimal digits",
         "amqp://user:s3cret%2@host, a % that is not followed by two hexadecimal digits",
         "amqp://user:s3cret@host/a/b, a slash that is not encoded",
@@ -122,6 +131,44 @@ class RabbitAddressTest {
         assertThat(configured("amqp://u:schl\u00fcssel%F0%9F%94%91%20\ud83d\udd11@rabbit")
                         .getPassword())
                 .isEqualTo("schl\u00fcssel\ud83d\udd11 \ud83d\udd11");
+    }
+
+    @Test
+    void defaults_limit_the_channels_and_each_wait() {
+        var factory = configured("amqp://rabbit");
+
+        assertThat(factory.getRequestedChannelMax()).isEqualTo(ConnectionFactory.DEFAULT_CHANNEL_MAX);
+        assertThat(factory.getChannelRpcTimeout()).isEqualTo(10_000);
+        assertThat(factory.isSSL()).isFalse();
+    }
+
+    @Test
+    void amqps_checks_the_host_name_of_the_certificate() throws Exception {
+        var factory = configured("amqps://rabbit");
+
+        try (var socket = (SSLSocket) factory.getSocketFactory().createSocket()) {
+            factory.getSocketConfigurator().configure(socket);
+
+            assertThat(socket.getSSLParameters().getEndpointIdentificationAlgorithm())
+                    .isEqualTo("HTTPS");
+        }
+    }
+
+    @Test
+    void certificates_for_an_address_without_tls_are_refused() throws Exception {
+        var plain = RabbitBroker.builder(RabbitAddress.parse("amqp://rabbit")).sslContext(SSLContext.getDefault());
+        var secure = RabbitBroker.builder(RabbitAddress.parse("amqps://rabbit")).sslContext(SSLContext.getDefault());
+
+        assertThatThrownBy(plain::build).hasMessageContaining("Use amqps");
+        secure.build().close();
+    }
+
+    @Test
+    void credentials_print_the_user_but_no_password() {
+        assertThat(new RabbitAddress.Credentials("shop", "s3cret"))
+                .asString()
+                .contains("shop")
+                .doesNotContain("s3cret");
     }
 
     private static ConnectionFactory configured(String address) {

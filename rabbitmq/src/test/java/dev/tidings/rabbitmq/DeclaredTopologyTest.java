@@ -1,0 +1,120 @@
+package dev.tidings.rabbitmq;
+
+import static dev.tidings.testkit.contract.broker.BrokerSteps.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tidings.BrokerRefusalException;
+import dev.tidings.TopologyConflictException;
+import dev.tidings.spi.Topology;
+import dev.tidings.testkit.contract.broker.Names;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Which parts a pass declares, and what the caller learns. Each declaration opens one channel. */
+@Tag("rabbitmq")
+class DeclaredTopologyTest {
+
+    @RegisterExtension
+    final WatchedConnection rabbit = new WatchedConnection();
+
+    private final Names names = Names.fresh();
+    private final Conditions conditions = new Conditions();
+    private DeclaredTopology topology = new DeclaredTopology(TopologyMode.DECLARE, conditions);
+
+    @Test
+    void equal_requests_wait_for_one_declaration() throws Exception {
+        var first = topology.add(names.topology());
+        var second = topology.add(names.topology());
+        topology.tell();
+        assertThat(first).isNotDone();
+
+        assertThat(pass()).isEqualTo(3);
+
+        assertThat(first).isCompleted();
+        assertThat(second).isCompleted();
+        assertThat(pass()).isZero();
+        assertThat(topology.untilRetry(System.nanoTime())).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void a_lost_connection_declares_everything_again() throws Exception {
+        declare(names.topology());
+
+        topology.forget();
+
+        assertThat(pass()).isEqualTo(3);
+    }
+
+    @Test
+    void a_lost_queue_declares_only_its_own_parts_again() throws Exception {
+        declare(names.topology().exchange(Names.fresh().exchange()));
+
+        topology.forget(names.queue());
+
+        assertThat(pass()).isEqualTo(3);
+    }
+
+    @Test
+    void off_completes_a_request_without_the_broker() throws Exception {
+        topology = new DeclaredTopology(TopologyMode.OFF, conditions);
+
+        declare(names.topology());
+
+        assertThat(rabbit.channels()).isEmpty();
+    }
+
+    @Test
+    void verify_names_all_missing_parts_in_one_error() {
+        topology = new DeclaredTopology(TopologyMode.VERIFY, conditions);
+
+        assertThatThrownBy(() -> declare(names.topology()))
+                .cause()
+                .isInstanceOf(BrokerRefusalException.class)
+                .hasMessageContainingAll(names.exchange(), names.queue());
+    }
+
+    @Test
+    void a_conflict_takes_precedence_over_another_refusal() throws Exception {
+        rabbit.operator().exchangeDeclare(names.exchange(), "fanout");
+
+        assertThatThrownBy(
+                        () -> declare(Topology.empty().exchange("amq.forbidden").exchange(names.exchange())))
+                .cause()
+                .isInstanceOf(TopologyConflictException.class)
+                .hasMessageContainingAll("amq.forbidden", names.exchange());
+    }
+
+    @Test
+    void a_refused_part_is_tried_again_after_a_pause() throws Exception {
+        rabbit.operator().exchangeDeclare(names.exchange(), "fanout");
+        long before = System.nanoTime();
+        assertThatThrownBy(() -> declare(Topology.empty().exchange(names.exchange())))
+                .hasCauseInstanceOf(TopologyConflictException.class);
+        assertThat(conditions.lasting()).hasSize(1);
+        assertThat(topology.untilRetry(before)).isStrictlyBetween(0L, Long.MAX_VALUE);
+
+        rabbit.operator().exchangeDelete(names.exchange());
+        eventually().until(() -> pass() == 1);
+
+        assertThat(conditions.lasting()).isEmpty();
+        topology.forget();
+        assertThat(topology.untilRetry(before)).as("the pause is forgotten").isZero();
+    }
+
+    private void declare(Topology wanted) throws Exception {
+        var request = topology.add(wanted);
+        pass();
+        assertThat(request).isDone();
+        request.get();
+    }
+
+    /** @return the number of declarations */
+    private int pass() throws Exception {
+        int before = rabbit.channels().size();
+        topology.declareOn(rabbit.connection());
+        topology.tell();
+        return rabbit.channels().size() - before;
+    }
+}
