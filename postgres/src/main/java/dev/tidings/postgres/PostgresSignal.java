@@ -24,8 +24,6 @@ final class PostgresSignal implements OutboxSignal {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSignal.class);
 
-    private static final Environment ENVIRONMENT = Environment.system();
-
     /** The shortest time between two notifications. */
     private static final Duration APART = Duration.ofMillis(5);
 
@@ -44,10 +42,12 @@ final class PostgresSignal implements OutboxSignal {
     private final Database database;
     private final @Nullable Database direct;
     private final String channel;
+    private final Environment environment;
     private final Semaphore wanted = new Semaphore(0);
 
     /** @param direct connections only for listening; null to listen on connections of the pool */
-    PostgresSignal(Database database, @Nullable Database direct, Schema schema) {
+    PostgresSignal(Database database, @Nullable Database direct, Schema schema, Environment environment) {
+        this.environment = environment;
         this.database = database;
         this.direct = direct;
         this.channel = schema.name() + "_outbox";
@@ -61,7 +61,7 @@ final class PostgresSignal implements OutboxSignal {
     @Override
     public Listening listen(Runnable heard) {
         var listener = new Listener(heard);
-        var sender = BackgroundTask.of("tidings-signal-sender", ENVIRONMENT, pauses(), this::sendWanted);
+        var sender = BackgroundTask.of("tidings-signal-sender", environment, pauses(), this::sendWanted);
         listener.task.start();
         sender.start();
         return () -> {
@@ -103,7 +103,7 @@ final class PostgresSignal implements OutboxSignal {
 
         private final Runnable heard;
         private final BackgroundTask task =
-                BackgroundTask.of("tidings-signal-listener", ENVIRONMENT, pauses(), this::hear);
+                BackgroundTask.of("tidings-signal-listener", environment, pauses(), this::hear);
 
         Listener(Runnable heard) {
             this.heard = heard;
@@ -141,16 +141,16 @@ final class PostgresSignal implements OutboxSignal {
 
         private void listenOn(Connection connection, long nanos) throws SQLException {
             var notified = connection.unwrap(PGConnection.class);
-            long began = System.nanoTime();
+            long began = environment.nanoTime();
             long asked = began;
-            while (!task.isStopping() && System.nanoTime() - began < nanos) {
+            while (!task.isStopping() && environment.nanoTime() - began < nanos) {
                 var notifications = notified.getNotifications(LISTENS_AT_A_TIME_MILLIS);
                 if (notifications != null && notifications.length > 0) heard.run();
                 // A firewall may drop a connection silently.
-                if (System.nanoTime() - asked > ASKS_EVERY.toNanos()) {
+                if (environment.nanoTime() - asked > ASKS_EVERY.toNanos()) {
                     if (!connection.isValid(5))
                         throw new SQLException("the listening connection does not answer", "08006");
-                    asked = System.nanoTime();
+                    asked = environment.nanoTime();
                 }
             }
         }

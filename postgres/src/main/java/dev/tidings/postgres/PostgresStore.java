@@ -9,6 +9,7 @@ import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Announcements;
 import dev.tidings.spi.store.Answers;
@@ -71,7 +72,8 @@ public final class PostgresStore implements Store {
                 new PostgresSchedule(database, schema),
                 new PostgresLanes(database, schema),
                 new PostgresOutboxRecords(database, schema),
-                new PostgresSignal(database, listening == null ? null : new Database(listening), schema));
+                new PostgresSignal(
+                        database, listening == null ? null : new Database(listening), schema, Environment.system()));
         this.inbox = new PostgresInbox(database, schema);
         this.unhandled = new Unhandled(new PostgresUnhandled(database, schema), new PostgresReturns(database, schema));
         this.answers = new PostgresAnswers(schema);

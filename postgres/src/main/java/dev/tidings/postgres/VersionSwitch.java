@@ -82,6 +82,9 @@ final class VersionSwitch {
                  where t.attrelid = ?::regclass and t.attnum > 0 and not t.attisdropped
                    and not exists (select from pg_attribute v where v.attrelid = ?::regclass and v.attname = t.attname)) c""";
 
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
+    private static final String INVALID_TABLE_DEFINITION = "42P16";
+
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final int FAR = 10_000;
 
@@ -312,8 +315,15 @@ final class VersionSwitch {
                 statement.execute("create or replace view " + view + " as select " + columns + " from " + table);
             }
         } catch (SQLException e) {
-            throw notReady("Cannot replace a view of " + next.name() + ": " + e.getMessage()
-                    + ". A column must have the same type in all versions.");
+            throw notReady("Cannot replace a view of " + next.name() + ": " + e.getMessage() + ". " + remedy(e));
         }
+    }
+
+    private static String remedy(SQLException failure) {
+        return switch (failure.getSQLState()) {
+            case LOCK_NOT_AVAILABLE -> "A transaction is still reading the view. Try again when it has ended.";
+            case INVALID_TABLE_DEFINITION -> "A column must have the same type in all versions.";
+            case null, default -> "Check that the view and the table exist, and that this role owns the view.";
+        };
     }
 }

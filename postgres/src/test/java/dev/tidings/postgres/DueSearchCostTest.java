@@ -3,9 +3,12 @@ package dev.tidings.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches for due rows do not read later ones. */
 class DueSearchCostTest {
@@ -81,6 +84,18 @@ class DueSearchCostTest {
         world.execute("vacuum analyze {schema}.scheduled");
 
         assertThat(blocksOf("select * from {schema}.scheduled_move(100)")).isLessThan(FEW_BLOCKS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sooner", "later"})
+    void the_next_search_waits_for_the_earliest_retry(String suspect) throws SQLException {
+        world.kept("q", "RETRY", "sooner", "a", false, "now() + interval '1 hour'");
+        world.kept("q", "RETRY", "later", "b", false, "now() + interval '2 hours'");
+        world.execute("update {schema}.unhandled set attempts = 2 where message_id = '" + suspect + "'");
+
+        var due = world.store().unhandled().returns().claim("q", 10, 1, Duration.ofMinutes(10));
+
+        assertThat(due.untilNext()).isBetween(Duration.ofMinutes(1), Duration.ofHours(1));
     }
 
     /** Returns the blocks of the second run, because the first one also reads the catalogue. */

@@ -1,6 +1,7 @@
 package dev.tidings.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.spi.store.Inbox;
@@ -8,6 +9,7 @@ import dev.tidings.spi.store.InboxKey;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -109,6 +111,40 @@ class HeldPartitionTest {
 
             assertThat(world.count("select count(*) from {schema}.unhandled")).isZero();
             backup.rollback();
+        }
+    }
+
+    @Test
+    void h35_an_instance_pauses_after_a_lock_timeout() throws Exception {
+        var inbox = world.store().inbox();
+        try (var backup = reads("inbox_rest")) {
+            inbox.keep(Map.of(), WEEK);
+            backup.rollback();
+        }
+
+        inbox.keep(Map.of(), WEEK);
+
+        assertThat(exists(day(0))).isFalse();
+    }
+
+    @Test
+    void a_partition_attached_by_hand_asks_for_a_retry() throws Exception {
+        world.execute("create table {schema}.by_hand (like {schema}.inbox including all)");
+        var key = new InboxKey("any", URI.create("/test"), "m1", Instant.parse("2100-01-15T00:00:00Z"));
+        try (var person = reads("inbox_rest");
+                var statement = person.createStatement();
+                var handler = world.dataSource().getConnection()) {
+            statement.execute(
+                    "alter table %1$s.inbox attach partition %1$s.by_hand for values from ('2100-01-01') to ('2100-02-01')"
+                            .formatted(world.schema()));
+            var added = meanwhile.submit(() -> world.store().inbox().add(handler, List.of(key)));
+            await().until(() -> world.count(
+                            "select count(*) from pg_locks where not granted and relation = '{schema}.inbox_rest'::regclass")
+                    == 1);
+
+            person.commit();
+
+            assertThatThrownBy(added::get).hasCauseInstanceOf(SQLTransactionRollbackException.class);
         }
     }
 

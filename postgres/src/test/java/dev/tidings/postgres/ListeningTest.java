@@ -1,55 +1,172 @@
 package dev.tidings.postgres;
 
+import static dev.tidings.testkit.contract.store.StoreSteps.forAWhile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.store.OutboxSignal;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.sql.DataSource;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The connection on which an instance listens to others. */
+/** The connection on which an instance listens to others, on a clock that only the test moves. */
 class ListeningTest {
 
-    @RegisterExtension
-    final World world = new World();
+    private static final Schema SCHEMA = new Schema("listening");
+
+    @AutoClose
+    private final OneSession pooled = new OneSession();
+
+    @AutoClose
+    private final OneSession direct = new OneSession();
+
+    private final AtomicLong now = new AtomicLong(Duration.ofDays(1).toNanos());
+    private final AtomicInteger heard = new AtomicInteger();
+    private final AtomicInteger pauses = new AtomicInteger();
+    private OutboxSignal.Listening listening = () -> {};
+
+    ListeningTest() throws SQLException {}
+
+    @AfterEach
+    void stopListening() {
+        listening.close();
+    }
 
     @Test
-    void the_listening_connection_regularly_returns_to_its_pool() throws Exception {
-        var closed = new AtomicInteger();
-        var heard = new AtomicInteger();
-        var signal = PostgresStore.of(countingCloses(world.dataSource(), closed), world.schema())
+    void a_direct_listener_hears_each_signal() {
+        var signal = PostgresStore.of(pooled.pool(), SCHEMA.name())
+                .listeningOn(direct.pool())
                 .outbox()
                 .signal();
+        listen(signal);
+        assertThat(pooled.calls("createStatement")).isZero();
 
-        var listening = signal.listen(heard::incrementAndGet);
-        try {
-            await().until(() -> closed.get() >= 3);
-            assertThat(heard).as("looks for what came meanwhile").hasValueGreaterThanOrEqualTo(3);
-        } finally {
-            listening.close();
+        signal.send();
+
+        await().until(() -> heard.get() == 2);
+    }
+
+    @Test
+    void the_listening_connection_regularly_returns_to_its_pool() {
+        var channelsAtReturn = new CopyOnWriteArrayList<List<String>>();
+        pooled.answer(
+                "close",
+                () -> channelsAtReturn.add(
+                        StoreInspection.strings(pooled.connection(), "select pg_listening_channels()")));
+        listen(signal(null));
+
+        advanceUntil(Duration.ofSeconds(1), () -> heard.get() > 1);
+
+        assertThat(channelsAtReturn).containsOnly(List.of());
+        assertThat(pauses).hasValue(0);
+    }
+
+    @Test
+    void a_connection_that_a_firewall_dropped_is_replaced() {
+        direct.answer("isValid", () -> false);
+        listen(signal(new Database(direct.pool())));
+        assertThat(direct.calls("isValid")).isZero();
+
+        advanceUntil(Duration.ofSeconds(31), () -> heard.get() > 1);
+
+        assertThat(direct.calls("close")).isPositive();
+    }
+
+    @Test
+    void a_close_ends_the_listener_and_the_sender() {
+        var threads = new CopyOnWriteArrayList<Thread>();
+        for (var session : List.of(pooled, direct))
+            session.answer("getAutoCommit", () -> threads.add(Thread.currentThread()));
+        var signal = signal(new Database(direct.pool()));
+        listen(signal);
+        for (int sent = 1; sent <= 2; sent++) {
+            int expected = sent + 1;
+            signal.send();
+            await().until(() -> heard.get() == expected);
         }
+
+        listening.close();
+
+        await().until(() -> threads.stream().noneMatch(Thread::isAlive));
     }
 
-    private static DataSource countingCloses(DataSource pool, AtomicInteger closed) {
-        return proxy(DataSource.class, pool, closed);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_close_interrupts_a_listener_that_hangs(boolean callerIsInterrupted) throws Exception {
+        var listener = new CompletableFuture<Thread>();
+        pooled.answer("getAutoCommit", () -> {
+            listener.complete(Thread.currentThread());
+            return new CompletableFuture<Boolean>().get();
+        });
+        listening = signal(null).listen(heard::incrementAndGet);
+        var hanging = listener.get();
+
+        if (callerIsInterrupted) Thread.currentThread().interrupt();
+        listening.close();
+
+        assertThat(Thread.interrupted()).isEqualTo(callerIsInterrupted);
+        await().until(() -> !hanging.isAlive());
     }
 
-    private static <T> T proxy(Class<T> type, Object target, AtomicInteger closed) {
-        return type.cast(Proxy.newProxyInstance(
-                ListeningTest.class.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
-                    if (method.getName().equals("close")) closed.incrementAndGet();
-                    try {
-                        var result = method.invoke(target, arguments);
-                        return method.getName().equals("getConnection")
-                                ? proxy(Connection.class, result, closed)
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getTargetException();
-                    }
-                }));
+    /** A pooler announces another process id than the one that runs the statements. */
+    @Test
+    void behind_a_pooler_the_listener_gives_up_once() {
+        pooled.answer("unwrap", direct::connection);
+
+        listening = signal(null).listen(heard::incrementAndGet);
+
+        forAWhile().until(() -> pooled.calls("close") == 1);
+        assertThat(heard).hasValue(0);
+        assertThat(StoreInspection.of(pooled.pool(), SCHEMA.name()).isPooled()).isTrue();
+    }
+
+    @Test
+    void a_listener_pauses_after_a_failure() {
+        pooled.answer("getAutoCommit", () -> {
+            throw new SQLException("as this test wants it");
+        });
+
+        listening = signal(null).listen(heard::incrementAndGet);
+
+        await().until(() -> pauses.get() > 0);
+        assertThat(pooled.calls("getAutoCommit")).isOne();
+    }
+
+    /** A new listener reports one signal, because it may have missed earlier ones. */
+    private void listen(OutboxSignal signal) {
+        listening = signal.listen(heard::incrementAndGet);
+        forAWhile().until(() -> heard.get() == 1);
+    }
+
+    private void advanceUntil(Duration step, Callable<Boolean> condition) {
+        await().until(() -> {
+            now.addAndGet(step.toNanos());
+            return condition.call();
+        });
+    }
+
+    private PostgresSignal signal(@Nullable Database listensOn) {
+        var environment = OneSession.proxy(Environment.class, (self, method, arguments) -> {
+            if (method.getName().equals("tryAcquire")) pauses.incrementAndGet();
+            try {
+                return method.getName().equals("nanoTime") ? now.get() : method.invoke(Environment.system(), arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
+        return new PostgresSignal(new Database(pooled.pool()), listensOn, SCHEMA, environment);
     }
 }

@@ -14,12 +14,17 @@ import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords.Place;
 import dev.tidings.spi.store.OutboxRecords.Settled;
 import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.spi.store.ProjectionLog.Owner;
+import dev.tidings.spi.store.ProjectionLog.Registration;
+import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -214,6 +219,23 @@ class LockedRowsTest {
                     .isEqualTo(1);
             other.commit();
             stored.get();
+        }
+    }
+
+    @Test
+    void a_silent_batch_keeps_its_projection_for_six_leases() throws Exception {
+        var log = world.store().projectionLog();
+        try (var batch = begin("select 1")) {
+            log.define(batch, "orders", Set.of("order.placed"));
+            batch.commit();
+            log.register(new Registration("orders", "orders", 1, true, false, Map.of()));
+            var lease = log.claim(
+                    new Shard("orders", 0, 1), new Owner("one", Set.of("order.placed")), Duration.ofMinutes(1));
+
+            log.hold(batch, Objects.requireNonNull(lease));
+
+            assertThat(StoreInspection.strings(batch, "show idle_in_transaction_session_timeout"))
+                    .containsExactly("6min");
         }
     }
 

@@ -23,8 +23,7 @@ class PlantedEventBugsTest {
 
     @BeforeAll
     static void connect() {
-        var server = SharedDatabase.server();
-        pool = OwnSchema.pool(server.jdbcUrl(), server.user(), server.password());
+        pool = SharedDatabase.pool();
     }
 
     @AfterAll

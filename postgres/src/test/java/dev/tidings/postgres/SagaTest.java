@@ -29,6 +29,8 @@ import dev.tidings.saga.Sagas.StepView;
 import dev.tidings.saga.StepPhase;
 import dev.tidings.spi.store.Attention;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -190,6 +192,30 @@ class SagaTest {
         closing.join();
 
         assertThat(world.text("select status from {schema}.saga")).isEqualTo("COMPLETED");
+    }
+
+    /** Its list is mutable, so a step can get past the constructor's check. */
+    record Basket(List<String> orders) {
+        Basket {
+            if (orders.isEmpty()) throw new IllegalArgumentException("a basket needs an order");
+            orders = new ArrayList<>(orders);
+        }
+    }
+
+    @Test
+    void a_state_that_its_constructor_refuses_is_not_stored() throws Exception {
+        var saga = Saga.named("basket", 1, Basket.class)
+                .startedBy(Orders.Placed.class, Orders.Placed::order, placed -> new Basket(List.of(placed.order())))
+                .local("empty", (basket, tx) -> {
+                    basket.orders().clear();
+                    return basket;
+                });
+
+        OrderServices.place(services.orders(saga), "o1", 1);
+
+        await().until(() -> world.count("select count(*) from {schema}.unhandled") == 1);
+        assertThat(world.text("select detail from {schema}.unhandled")).contains("could not be read again");
+        assertThat(world.count("select count(*) from {schema}.saga")).isZero();
     }
 
     @Test

@@ -1,10 +1,13 @@
 package dev.tidings.postgres;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.Watchdog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.FileUtils;
 
 /** The server for all tests of this module. It ends with the JVM. */
 final class SharedDatabase {
@@ -15,6 +18,11 @@ final class SharedDatabase {
 
     static EmbeddedDatabase server() {
         return SERVER;
+    }
+
+    /** Returns a new pool. The caller closes it. */
+    static HikariDataSource pool() {
+        return OwnSchema.pool(SERVER.jdbcUrl(), SERVER.user(), SERVER.password());
     }
 
     /** Returns the name of its database. */
@@ -29,7 +37,11 @@ final class SharedDatabase {
                     .programs(Path.of("target", "postgresql"))
                     .port(0)
                     .start();
-            Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                server.close();
+                FileUtils.deleteQuietly(directory.toFile());
+            }));
+            Watchdog.overPostgres(directory.resolve("data"));
             return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

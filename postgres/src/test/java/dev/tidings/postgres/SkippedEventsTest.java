@@ -1,6 +1,7 @@
 package dev.tidings.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.eventstore.ExpectedVersion;
@@ -10,7 +11,9 @@ import dev.tidings.spi.store.EventLog.Append;
 import dev.tidings.spi.store.EventLog.EventContent;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,13 +26,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Many writers append at the same time. Some roll back, and some commit late.
+ * Many writers append at the same time. Some roll back, and some commit late. A writer in another database stays idle
+ * in its transaction all the time (H40).
  *
  * <p>For the record with a million events and 64 writers:
  * {@code -Dtests.jvm="-Dtidings.events=1000000 -Dtidings.writers=64 -Dtidings.slowest=120000"}.
@@ -54,8 +60,7 @@ class SkippedEventsTest {
 
     @BeforeEach
     void makeTables() throws SQLException {
-        var server = SharedDatabase.server();
-        pool = OwnSchema.pool(server.jdbcUrl(), server.user(), server.password());
+        pool = SharedDatabase.pool();
         pool.setMaximumPoolSize(WRITERS + 5);
         schema = OwnSchema.in(pool);
         events = schema.store().events();
@@ -105,18 +110,27 @@ class SkippedEventsTest {
         return List.of(event.id());
     }
 
-    private List<EventRecord> readUntil(AtomicBoolean ended) {
+    private static Connection idleWriterElsewhere() throws SQLException {
+        var server = SharedDatabase.server();
+        var connection = DriverManager.getConnection(
+                server.jdbcUrl().replaceFirst("[^/]+$", "postgres"), server.user(), server.password());
+        connection.setAutoCommit(false);
+        StoreInspection.strings(connection, "select pg_current_xact_id()");
+        return connection;
+    }
+
+    /** @param log gives the log for each page */
+    private static List<EventRecord> readUntil(AtomicBoolean ended, Supplier<EventLog> log) {
         var seen = new ArrayList<EventRecord>();
-        long after = 0;
-        boolean last = false;
-        while (true) {
-            var page = events.next(after, TYPES, 1000);
+        var after = new AtomicLong();
+        await().forever().pollInterval(Duration.ofMillis(1)).until(() -> {
+            boolean isLastLook = ended.get();
+            var page = log.get().next(after.get(), TYPES, 1000);
             seen.addAll(page.events());
-            after = page.upTo();
-            if (!page.events().isEmpty()) continue;
-            if (last) return seen;
-            last = ended.get(); // one more look after the end
-        }
+            after.set(page.upTo());
+            return isLastLook && page.events().isEmpty();
+        });
+        return seen;
     }
 
     private void assertAll(List<EventRecord> seen) {
@@ -133,8 +147,12 @@ class SkippedEventsTest {
     @Test
     void readers_see_each_committed_event_once_in_its_order() throws Exception {
         var ended = new AtomicBoolean();
-        try (var threads = Executors.newCachedThreadPool()) {
-            var live = threads.submit(() -> readUntil(ended));
+        try (var threads = Executors.newCachedThreadPool();
+                var idle = idleWriterElsewhere()) {
+            var live = threads.submit(() -> readUntil(ended, () -> events));
+            // A new store for each page: this reader keeps nothing but its position.
+            var restarted =
+                    threads.submit(() -> readUntil(ended, () -> schema.store().events()));
             var writers = new ArrayList<Callable<Void>>();
             for (int writer = 0; writer < WRITERS; writer++) {
                 var random = new Random(writer);
@@ -143,11 +161,14 @@ class SkippedEventsTest {
                     return null;
                 });
             }
-            for (var writer : threads.invokeAll(writers)) writer.get();
+            var written = threads.invokeAll(writers);
             ended.set(true);
+            for (var writer : written) writer.get();
 
             assertAll(live.get());
+            assertAll(restarted.get());
+            assertAll(readUntil(ended, () -> events));
+            idle.rollback();
         }
-        assertAll(readUntil(new AtomicBoolean(true)));
     }
 }

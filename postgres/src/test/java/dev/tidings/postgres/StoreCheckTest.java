@@ -1,16 +1,19 @@
 package dev.tidings.postgres;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.ConfigurationException;
 import dev.tidings.MissingTablesException;
+import dev.tidings.StoreException;
 import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.testkit.crash.TidingsTest;
 import dev.tidings.testkit.memory.InMemoryBroker;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.concurrent.Callable;
@@ -147,6 +150,46 @@ class StoreCheckTest {
 
         assertThatThrownBy(() -> PostgresStore.of(away).verify()).isInstanceOf(UnavailableException.class);
         assertThatCode(() -> start(PostgresStore.of(away))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void another_database_product_is_refused_by_name() throws SQLException {
+        try (var session = new OneSession()) {
+            session.answer(
+                    "getMetaData", () -> OneSession.proxy(DatabaseMetaData.class, (self, method, arguments) -> "H2"));
+
+            assertThatThrownBy(PostgresStore.of(session.pool(), world.schema())::verify)
+                    .hasMessageContaining("leads to H2");
+        }
+    }
+
+    @Test
+    void tables_without_a_version_count_as_not_migrated() throws SQLException {
+        world.execute("drop function {schema}.store_version");
+
+        assertThatThrownBy(world.store()::verify).isInstanceOf(MissingTablesException.class);
+    }
+
+    @Test
+    void an_unexpected_failure_of_the_check_keeps_its_cause() throws SQLException {
+        world.execute("create or replace function {schema}.store_version() returns int language sql as 'select 1 / 0'");
+
+        assertThatThrownBy(world.store()::verify)
+                .isInstanceOf(StoreException.class)
+                .cause()
+                .hasMessageContaining("division by zero");
+    }
+
+    @Test
+    void the_script_after_the_latest_migration_creates_no_table() {
+        assertThat(Migrations.script(world.schema(), Migrations.latest())).doesNotContain("create table");
+    }
+
+    @Test
+    void the_start_names_a_schema_without_usage_rights() throws SQLException {
+        world.execute("revoke usage on schema {schema} from current_user");
+
+        assertThatThrownBy(world.store()::verify).hasMessageContaining("lacks rights on schema " + world.schema());
     }
 
     private static void start(PostgresStore store) {

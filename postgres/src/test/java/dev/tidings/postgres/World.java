@@ -1,6 +1,5 @@
 package dev.tidings.postgres;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.RelaySettings;
 import dev.tidings.Tidings;
@@ -39,7 +38,9 @@ final class World implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void beforeEach(ExtensionContext context) throws SQLException {
         schema = "w" + SCHEMAS.incrementAndGet();
-        pool = pool(20);
+        pool = SharedDatabase.pool();
+        pool.setMaximumPoolSize(20);
+        pool.setMinimumIdle(1); // each connection starts a process, and most tests need few
         execute(Migrations.script(schema));
         execute("create table " + schema + ".effect (id text not null, instance text not null, at bigserial)");
     }
@@ -49,16 +50,6 @@ final class World implements BeforeEachCallback, AfterEachCallback {
         for (var each : open.reversed()) each.close();
         execute("drop schema " + schema + " cascade");
         pool.close();
-    }
-
-    private HikariDataSource pool(int size) {
-        var server = SharedDatabase.server();
-        var config = new HikariConfig();
-        config.setJdbcUrl(server.jdbcUrl());
-        config.setUsername(server.user());
-        config.setPassword(server.password());
-        config.setMaximumPoolSize(size);
-        return new HikariDataSource(config);
     }
 
     InMemoryBroker broker() {
