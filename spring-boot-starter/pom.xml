@@ -237,7 +237,7 @@
     <profile>
       <id>mutation</id>
       <properties>
-        <mutation.of>dev.tidings.spring.*Transaction*,dev.tidings.spring.Held*,dev.tidings.spring.HoldIn*,dev.tidings.spring.Flushing</mutation.of>
+        <mutation.of>dev.tidings.spring.*Transaction*,dev.tidings.spring.PendingUntilCommit*,dev.tidings.spring.Flushing</mutation.of>
         <mutation.by>dev.tidings.spring.*Test</mutation.by>
       </properties>
       <build>

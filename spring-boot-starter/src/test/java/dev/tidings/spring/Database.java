@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.Watchdog;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -28,26 +29,32 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * A PostgreSQL server for the tests of one class, with a table {@code berth} that is empty before each test. It can
- * stop and start again on the same port.
+ * A new database for the tests of one class, with a table {@code berth} that is empty before each test. All classes
+ * share one server, which ends with the JVM. A test can stop it and start it again on the same port.
  */
-final class Database implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
+final class Database implements BeforeAllCallback, BeforeEachCallback {
 
     private static final Path PROGRAMS = Path.of("target", "postgresql");
+    private static final Path DIRECTORY = temporaryDirectory();
+    private static final int PORT = FreePort.take();
 
-    @SuppressWarnings("NullAway.Init") // set in beforeAll
-    private Path directory;
+    private static volatile EmbeddedDatabase server = startServer();
+    private static boolean running = true;
 
-    @SuppressWarnings("NullAway.Init")
-    private EmbeddedDatabase server;
-
-    private final int port = FreePort.take();
-    private boolean running = true;
+    static {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            server.close();
+            FileSystemUtils.deleteRecursively(DIRECTORY.toFile());
+        }));
+    }
 
     @Override
-    public void beforeAll(ExtensionContext context) throws IOException {
-        directory = Files.createTempDirectory("tidings-");
-        server = startServer();
+    public void beforeAll(ExtensionContext context) {
+        start();
+        var maintenance = JdbcClient.create(new DriverManagerDataSource(
+                "jdbc:postgresql://127.0.0.1:" + PORT + "/postgres", server.user(), server.password()));
+        maintenance.sql("drop database tidings with (force)").update();
+        maintenance.sql("create database tidings").update();
         outside().sql("create table berth (ship text not null)").update();
     }
 
@@ -55,12 +62,6 @@ final class Database implements BeforeAllCallback, BeforeEachCallback, AfterAllC
     public void beforeEach(ExtensionContext context) {
         start(); // a failed test may have left it stopped
         outside().sql("truncate berth").update();
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) throws IOException {
-        server.close();
-        FileSystemUtils.deleteRecursively(directory);
     }
 
     void stop() {
@@ -97,18 +98,29 @@ final class Database implements BeforeAllCallback, BeforeEachCallback, AfterAllC
                     .toAbsolutePath()
                     .toString());
         }
-        words.addAll(List.of("--single", "-D", directory.resolve("data").toString(), "postgres"));
+        words.addAll(List.of("--single", "-D", DIRECTORY.resolve("data").toString(), "postgres"));
         var process = new ProcessBuilder(words)
                 .redirectErrorStream(true)
-                .redirectInput(Files.writeString(directory.resolve("statement.sql"), sql)
+                .redirectInput(Files.writeString(DIRECTORY.resolve("statement.sql"), sql)
                         .toFile())
-                .redirectOutput(directory.resolve("single-user.log").toFile())
+                .redirectOutput(DIRECTORY.resolve("single-user.log").toFile())
                 .start();
         assertThat(process.waitFor()).isZero();
     }
 
-    private EmbeddedDatabase startServer() {
-        return EmbeddedDatabase.at(directory).programs(PROGRAMS).port(port).start();
+    private static Path temporaryDirectory() {
+        try {
+            return Files.createTempDirectory("tidings-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static EmbeddedDatabase startServer() {
+        var started =
+                EmbeddedDatabase.at(DIRECTORY).programs(PROGRAMS).port(PORT).start();
+        Watchdog.overPostgres(DIRECTORY.resolve("data"));
+        return started;
     }
 
     /** Returns the committed rows of {@code berth}. */
@@ -120,7 +132,7 @@ final class Database implements BeforeAllCallback, BeforeEachCallback, AfterAllC
     }
 
     int port() {
-        return port;
+        return PORT;
     }
 
     String url() {

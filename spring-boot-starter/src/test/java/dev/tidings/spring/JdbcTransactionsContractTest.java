@@ -1,11 +1,23 @@
 package dev.tidings.spring;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tidings.UnavailableException;
 import dev.tidings.testkit.contract.transactions.TransactionsContract;
 import dev.tidings.testkit.contract.transactions.TransactionsFixture;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 class JdbcTransactionsContractTest implements TransactionsContract {
 
@@ -22,6 +34,38 @@ class JdbcTransactionsContractTest implements TransactionsContract {
     @AfterEach
     void closePool() {
         pool.close();
+    }
+
+    @Test
+    void an_outage_before_the_commit_is_not_unconfirmed() {
+        var outage = new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                throw new IllegalStateException(new SQLException("connection lost", "08006"));
+            }
+        };
+
+        assertThatThrownBy(() -> pool.transactions().call(begun -> {
+                    TransactionSynchronizationManager.registerSynchronization(outage);
+                    return true;
+                }))
+                .isExactlyInstanceOf(UnavailableException.class);
+    }
+
+    @Test
+    void a_failed_rollback_does_not_hide_the_cause() {
+        var cause = new IllegalArgumentException("as this test wants it");
+        var kept = new AtomicReference<Supplier<Connection>>();
+
+        assertThatThrownBy(() -> pool.transactions().call(begun -> {
+                    kept.set(begun);
+                    begun.get().abort(Runnable::run);
+                    throw cause;
+                }))
+                .isSameAs(cause);
+
+        assertThat(cause.getSuppressed()).hasSize(1);
+        assertThatThrownBy(Objects.requireNonNull(kept.get())::get).hasMessageContaining("the transaction has ended");
     }
 
     @Override

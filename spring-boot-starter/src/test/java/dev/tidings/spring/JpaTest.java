@@ -9,6 +9,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Publisher;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
+import dev.tidings.spi.Transactions;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
 import java.util.concurrent.CountDownLatch;
@@ -27,6 +28,7 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
@@ -193,6 +195,33 @@ class JpaTest {
         });
     }
 
+    @Test
+    void a_change_in_a_callback_is_flushed_before_messages() {
+        application().run(context -> {
+            var shipyard = context.getBean(Shipyard.class);
+            var tidings = context.getBean(Tidings.class);
+
+            overtaken(
+                    context,
+                    () -> tidings.inTransaction(tx -> shipyard.publishAndRenameLater(tx, "first to begin")),
+                    () -> shipyard.rename("second"));
+        });
+    }
+
+    @Test
+    void an_action_before_the_commit_sees_flushed_changes() {
+        application()
+                .run(context -> context.getBean(Transactions.class).call(begun -> {
+                    context.getBean(Vessels.class).findById("1").orElseThrow().rename("Fram");
+                    var name = context.getBean(JdbcClient.class)
+                            .sql("select name from vessel")
+                            .query(String.class);
+
+                    begun.beforeCommit(() -> assertThat(name.single()).isEqualTo("Fram"));
+                    return true;
+                }));
+    }
+
     private int idleInTransaction() {
         return database.count("select count(*) from pg_stat_activity where state like 'idle in transaction%'");
     }
@@ -245,6 +274,16 @@ class JpaTest {
                 public void beforeCommit(boolean readOnly) {
                     vessel.rename(name);
                     publisher.publish(renamed(name), ofArgo());
+                }
+            });
+        }
+
+        void publishAndRenameLater(Transaction tx, String name) {
+            tx.publish(renamed(name), ofArgo());
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    vessels.findById("1").orElseThrow().rename(name);
                 }
             });
         }
