@@ -14,20 +14,29 @@ import java.util.UUID;
  * A minimal event store: it inserts the same rows and reads them by position. It checks no versions, and a reader may
  * miss events.
  */
-final class BareEvents extends EventStoreContender {
+final class BareEvents extends EventStoreContender implements StreamReader {
 
     private static final String INSERT = """
-        insert into bare.event (position, stream_type, stream_id, version, id, source, type, dataschema, time, correlation_id, data)
-        values (nextval('tidings.event_position'), 'measured', ?, nextval('tidings.event_position'), ?, 'urn:tidings:benchmarks',
+        insert into {schema}.event (position, stream_type, stream_id, version, id, source, type, dataschema, time, correlation_id, data)
+        values (nextval('{schema}.event_position'), 'measured', ?, nextval('{schema}.event_position'), ?, 'urn:tidings:benchmarks',
                 ?, 'urn:tidings:schema:bench.measured:1.0.0', ?, ?, ?)""";
 
     private static final String READ = """
-        select * from bare.event where type = 'bench.measured' and position > ? order by position limit 256""";
+        select * from {schema}.event where type = 'bench.measured' and position > ? order by position limit 256""";
+
+    private static final String READ_STREAM = """
+        select * from {schema}.event where stream_type = 'measured' and stream_id = ? order by version limit %d""".formatted(PAGE);
 
     private final MessageFormat format = CloudEventsJson.format();
     private final HikariDataSource pool;
+    private final String insert;
+    private final String read;
+    private final String readStream;
 
-    BareEvents(Place place) {
+    BareEvents(Place place, String schema) {
+        this.insert = INSERT.replace("{schema}", schema);
+        this.read = READ.replace("{schema}", schema);
+        this.readStream = READ_STREAM.replace("{schema}", schema);
         this.pool = place.pool(CONNECTIONS);
     }
 
@@ -35,7 +44,7 @@ final class BareEvents extends EventStoreContender {
     void append(String stream, List<Record> events) throws SQLException {
         try (var connection = pool.getConnection()) {
             connection.setAutoCommit(false);
-            try (var statement = connection.prepareStatement(INSERT)) {
+            try (var statement = connection.prepareStatement(insert)) {
                 for (var event : events) {
                     var id = UUID.randomUUID().toString();
                     statement.setString(1, stream);
@@ -50,6 +59,17 @@ final class BareEvents extends EventStoreContender {
             }
             connection.commit();
             connection.setAutoCommit(true);
+        }
+    }
+
+    @Override
+    public void readPage(String stream) throws SQLException {
+        try (var connection = pool.getConnection();
+                var statement = connection.prepareStatement(readStream)) {
+            statement.setString(1, stream);
+            try (var rows = statement.executeQuery()) {
+                while (rows.next()) format.decodeData(rows.getString("data"), Measured.class);
+            }
         }
     }
 
@@ -71,7 +91,7 @@ final class BareEvents extends EventStoreContender {
     private void read(Tally tally) throws SQLException {
         long position = 0;
         try (var connection = pool.getConnection();
-                var statement = connection.prepareStatement(READ)) {
+                var statement = connection.prepareStatement(read)) {
             for (boolean more = true; more && !Thread.interrupted(); ) {
                 statement.setLong(1, position);
                 more = false;

@@ -119,7 +119,25 @@ public enum Library {
     BARE_EVENTS("bare rows") {
         @Override
         Contender at(Place place) {
-            return new BareEvents(place);
+            return new BareEvents(place, "bare");
+        }
+    },
+    FEW_BARE_EVENTS("bare rows") {
+        @Override
+        Contender at(Place place) {
+            return new BareEvents(place, Schemas.FEW_EVENTS);
+        }
+    },
+    MORE_BARE_EVENTS("bare rows") {
+        @Override
+        Contender at(Place place) {
+            return new BareEvents(place, Schemas.MORE_EVENTS);
+        }
+    },
+    MOST_BARE_EVENTS("bare rows") {
+        @Override
+        Contender at(Place place) {
+            return new BareEvents(place, Schemas.MOST_EVENTS);
         }
     },
     AXON("Axon Framework 4") {

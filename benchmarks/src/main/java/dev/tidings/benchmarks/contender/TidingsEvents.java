@@ -17,9 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Tidings' event store, with a projection that only counts. */
-final class TidingsEvents extends EventStoreContender {
-
-    private static final int PAGE = 10;
+final class TidingsEvents extends EventStoreContender implements StreamReader {
 
     private static final Decider<Enrolled, Integer, Enrolled> ENROLMENT =
             new Decider<>(0, (wanted, taken) -> List.of(wanted), (taken, event) -> taken + 1);
@@ -57,13 +55,9 @@ final class TidingsEvents extends EventStoreContender {
                 tx -> tidings.events().append(tx, StreamId.of("measured", stream), ExpectedVersion.any(), events));
     }
 
-    /** Reads the first ten events of random streams. */
-    void read(Appending reading, Pace pace, Tally tally) throws Exception {
-        new Appenders(
-                        reading,
-                        tally,
-                        (stream, none) -> appending.events().read(StreamId.of("measured", stream), 0, PAGE))
-                .run(pace);
+    @Override
+    public void readPage(String stream) {
+        appending.events().read(StreamId.of("measured", stream), 0, PAGE);
     }
 
     /**

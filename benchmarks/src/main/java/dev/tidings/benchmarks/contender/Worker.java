@@ -76,7 +76,8 @@ final class Worker {
 
         private void read(String[] words) throws Exception {
             var tally = new Tally();
-            ((TidingsEvents) contender).read(Appending.of(words, 3), pace(words), tally);
+            var reader = (StreamReader) contender;
+            new Appenders(Appending.of(words, 3), tally, (stream, none) -> reader.readPage(stream)).run(pace(words));
             answer(answers, tally.soFar());
         }
 

@@ -65,7 +65,7 @@ public final class WorkerProcess implements AutoCloseable {
         return answer(Measurement.class);
     }
 
-    /** Reads the first ten events of streams. Only for Tidings' event store. */
+    /** Reads the first ten events of streams. Only for a {@link StreamReader}. */
     public Measurement read(Appending reading, Pace pace) {
         tell("read " + pace.seconds() + " " + pace.perSecond() + " " + reading.words());
         return answer(Measurement.class);

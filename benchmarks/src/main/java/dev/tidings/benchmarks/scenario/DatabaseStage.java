@@ -25,6 +25,7 @@ final class DatabaseStage implements AutoCloseable {
             autovacuum_vacuum_insert_scale_factor = 0, autovacuum_vacuum_insert_threshold = 50000,
             autovacuum_analyze_scale_factor = 0, autovacuum_analyze_threshold = 50000,
             autovacuum_vacuum_cost_delay = 0);
+        create sequence bare.event_position;
         create table bare.event (like tidings.event including defaults including indexes)""";
 
     /** Like a saga's row, it has free space for updates. */
@@ -238,6 +239,13 @@ final class DatabaseStage implements AutoCloseable {
                   from generate_series(0, %2$d - 1) i;
                 insert into %1$s.event_stream (type, id, version) select 'measured', i, 10 from generate_series(0, %2$d / 10 - 1) i
                 """.formatted(schema, events));
+        tidy(schema + ".event", schema + ".event_stream");
+    }
+
+    /** Deletes the events that were appended after {@link #growEvents}. */
+    void shrinkEvents(String schema) throws SQLException {
+        execute("delete from %1$s.event where version > 10; update %1$s.event_stream set version = 10"
+                .formatted(schema));
         tidy(schema + ".event", schema + ".event_stream");
     }
 

@@ -5,7 +5,6 @@ import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.contender.Schemas;
-import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
@@ -14,29 +13,35 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** Compares appends and reads in event stores of different sizes. */
+/**
+ * Compares appends and reads in event stores of different sizes. With the same streams in use, only the size differs.
+ * With all streams in use, the data also outgrow the cache; bare statements on the same tables show that limit.
+ */
 public final class EventGrowth implements Scenario {
 
-    private static final int READERS = 8;
+    private static final int THREADS = 8;
     private static final int EVENTS_OF_A_STREAM = 10;
 
     /** @param share the store has ten times the backlog, divided by this */
-    private record Size(Library library, String schema, int share) {
+    private record Size(Library library, Library bare, String schema, int share) {
 
         int events(BenchPlan plan) {
             return (int) (10L * plan.backlog() / share);
         }
 
         Appending appending(BenchPlan plan) {
-            return new Appending(READERS, 1, events(plan) / EVENTS_OF_A_STREAM);
+            return new Appending(THREADS, 1, events(plan) / EVENTS_OF_A_STREAM);
         }
     }
 
     private static final List<Size> SIZES = List.of(
-            new Size(Library.FEW_EVENTS, Schemas.FEW_EVENTS, 1_000),
-            new Size(Library.MORE_EVENTS, Schemas.MORE_EVENTS, 10),
-            new Size(Library.MOST_EVENTS, Schemas.MOST_EVENTS, 1));
+            new Size(Library.FEW_EVENTS, Library.FEW_BARE_EVENTS, Schemas.FEW_EVENTS, 1_000),
+            new Size(Library.MORE_EVENTS, Library.MORE_BARE_EVENTS, Schemas.MORE_EVENTS, 10),
+            new Size(Library.MOST_EVENTS, Library.MOST_BARE_EVENTS, Schemas.MOST_EVENTS, 1));
+
+    private static final Size SMALLEST = SIZES.getFirst();
 
     @Override
     public String name() {
@@ -52,23 +57,21 @@ public final class EventGrowth implements Scenario {
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan)) {
             var sizes = grow(plan, database);
-            try (var crew = Crew.of(SIZES.stream().map(Size::library).toList(), database.place(Place.NOWHERE))) {
-                var appended = new Rounds(this, plan)
-                        .of(competitors(
-                                plan, crew, (worker, load) -> worker.append(load, new Pace(plan.seconds(), 0))));
-                var read = new Rounds(this, plan)
-                        .of(competitors(plan, crew, (worker, load) -> worker.read(load, new Pace(plan.seconds(), 0))));
+            var libraries = SIZES.stream()
+                    .flatMap(size -> Stream.of(size.library(), size.bare()))
+                    .toList();
+            try (var crew = Crew.of(libraries, database.place(Place.NOWHERE))) {
+                var pace = new Pace(plan.seconds(), 0);
+                Turn reading = (library, load) -> crew.worker(library).read(load, pace);
+                Turn appending = (library, load) -> {
+                    database.shrinkEvents(SMALLEST.schema()); // one turn doubles it
+                    return crew.worker(library).append(load, pace);
+                };
+                var read = new Rounds(this, plan).of(competitors(plan, reading));
+                var appended = new Rounds(this, plan).of(competitors(plan, appending));
                 return List.of(
-                        result(
-                                "append",
-                                "Events appended a second to any of the streams. " + sizes,
-                                appended,
-                                database),
-                        result(
-                                "read",
-                                "The first ten events of any of the streams: reads a second. " + sizes,
-                                read,
-                                database));
+                        result("read", "The first ten events of a stream: reads a second. " + sizes, read, database),
+                        result("append", "Events appended a second. " + sizes, appended, database));
             }
         }
     }
@@ -95,14 +98,20 @@ public final class EventGrowth implements Scenario {
     }
 
     private interface Turn {
-        Measurement take(WorkerProcess worker, Appending load);
+        Measurement take(Library library, Appending load) throws SQLException;
     }
 
-    private static List<Competitor> competitors(BenchPlan plan, Crew crew, Turn turn) {
+    private static List<Competitor> competitors(BenchPlan plan, Turn turn) {
         var competitors = new ArrayList<Competitor>();
         for (var size : SIZES) {
-            var worker = crew.worker(size.library());
-            competitors.add(new Competitor(size.library().label(), "", () -> turn.take(worker, size.appending(plan))));
+            var label = size.library().label();
+            var all = size.appending(plan);
+            var same = SMALLEST.appending(plan);
+            competitors.add(new Competitor(label, all.text(), () -> turn.take(size.library(), all)));
+            competitors.add(new Competitor(label + ", bare rows", all.text(), () -> turn.take(size.bare(), all)));
+            if (!all.equals(same))
+                competitors.add(
+                        new Competitor(label + ", same streams", same.text(), () -> turn.take(size.library(), same)));
         }
         return competitors;
     }

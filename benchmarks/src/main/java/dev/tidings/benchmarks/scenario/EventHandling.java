@@ -39,16 +39,28 @@ public final class EventHandling implements Scenario {
 
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
+        // Each part has its own database. Events of the first part would shorten the catch-up of some stores.
+        try (var stage = Stage.open()) {
+            return List.of(delay(plan, stage), catchUp(plan, stage));
+        }
+    }
+
+    private ScenarioResult delay(BenchPlan plan, Stage stage) throws Exception {
         try (var database = DatabaseStage.open(plan);
-                var stage = Stage.open();
-                var crew = Crew.of(EventAppends.STORES, database.place(stage.uri()))) {
-            var delays = ScenarioResult.ofTails(
+                var crew = Crew.of(PROJECTING, database.place(stage.uri()))) {
+            return ScenarioResult.ofTails(
                     name() + " delay",
                     PER_SECOND
                             + " appends a second, handled in the same process: from when an append was due to its handler."
                             + " " + database.settings() + ".",
                     Library.EVENTS.label(),
                     new Rounds(this, plan).of(delays(plan, crew)));
+        }
+    }
+
+    private ScenarioResult catchUp(BenchPlan plan, Stage stage) throws Exception {
+        try (var database = DatabaseStage.open(plan);
+                var crew = Crew.of(EventAppends.STORES, database.place(stage.uri()))) {
             long began = System.nanoTime();
             var competitors = new ArrayList<Competitor>();
             for (var library : EventAppends.STORES) competitors.add(catchingUp(library, plan.backlog(), crew));
@@ -59,12 +71,11 @@ public final class EventHandling implements Scenario {
                     plan.backlog(),
                     (System.nanoTime() - began) / 1_000_000_000,
                     database.settings());
-            var read = ScenarioResult.ofRates(
+            return ScenarioResult.ofRates(
                     name() + " catch-up",
                     explanation,
                     Library.BARE_EVENTS.label(),
                     new Rounds(this, plan).of(competitors));
-            return List.of(delays, read);
         }
     }
 
