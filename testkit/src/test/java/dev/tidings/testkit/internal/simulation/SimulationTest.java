@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
 
-    private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 30_000);
+    private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 100_000);
 
     /**
      * The rarest bug shows in one of 2,000 schedules. Schedules differ between JVMs, because each JVM orders immutable
