@@ -18,9 +18,12 @@ final class GatheredWrites extends ReadableHeaders {
      */
     private static final int FIRST_FRAME_MAX = 8_192;
 
+    /** Bytes for the headers that a broker adds to a message, such as {@code x-delivery-count}. */
+    private static final int ADDED_BY_BROKER = 1 << 20;
+
     private final AtomicInteger gathering = new AtomicInteger();
 
-    private GatheredWrites(Socket socket) throws IOException {
+    GatheredWrites(Socket socket) throws IOException {
         super(socket, FIRST_FRAME_MAX);
     }
 
@@ -39,6 +42,17 @@ final class GatheredWrites extends ReadableHeaders {
         } catch (ClassNotFoundException | NoSuchMethodException e) {
             return false;
         }
+    }
+
+    /**
+     * Accepts larger frames than agreed. A broker cannot split the headers of a message, so its own headers may exceed
+     * the limit. The client would close the connection at each delivery of that message.
+     *
+     * @param agreed bytes of a frame; 0 for no limit
+     */
+    @Override
+    public void setFrameMax(int agreed) {
+        super.setFrameMax(agreed == 0 ? 0 : Math.clamp((long) agreed + ADDED_BY_BROKER, 0, Integer.MAX_VALUE));
     }
 
     @Override

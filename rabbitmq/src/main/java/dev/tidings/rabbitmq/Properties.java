@@ -79,6 +79,10 @@ final class Properties {
         return switch (value) {
             case null -> null; // the client writes it as void
             case Instant time -> Date.from(time);
+            // RabbitMQ cannot read these, and closes the whole connection.
+            case Number number
+            when !Double.isFinite(number.doubleValue()) ->
+                throw new IllegalArgumentException("the number is " + number);
             case Map<?, ?> table -> outgoing((Map<String, Object>) table);
             case List<?> list -> list.stream().map(Properties::outgoingValue).toList();
             default -> value;
@@ -127,6 +131,7 @@ final class Properties {
                 || isLong(properties.replyTo())
                 || isLong(properties.type())
                 || isLong(properties.appId())) return "a property or the routing key is longer than 255 bytes";
+        if (!fits(properties.timestamp())) return "the timestamp is out of range";
         if (isShortText(properties.headers())) return null;
         try {
             int size = writtenSize(properties.headers());
@@ -161,6 +166,11 @@ final class Properties {
                     || !(header.getValue() instanceof String text)
                     || text.length() > LONGEST_SHORT_STRING) return false;
         return true;
+    }
+
+    private static boolean fits(@Nullable Instant time) {
+        return time == null
+                || Math.abs(time.getEpochSecond()) < Long.MAX_VALUE / 1_000; // the client needs milliseconds
     }
 
     private static boolean isLong(@Nullable String text) {

@@ -106,12 +106,10 @@ class LostConnectionTest {
         proxy.freeze();
         var open = publish(broker);
 
-        var closing = Thread.ofPlatform().start(broker::close);
-        await().until(() -> closing.getState() == Thread.State.TIMED_WAITING || !closing.isAlive());
-        proxy.thaw();
-        closing.join();
+        broker.close();
 
-        assertThat(open).isDone();
+        await().until(open::isDone);
+        assertThat(open.get()).isInstanceOfAny(PublishOutcome.Unknown.class, PublishOutcome.NotSent.class);
         assertThat(broker.takesMessages()).isFalse();
         assertThat(publish(broker)).isCompletedWithValue(new PublishOutcome.NotSent("this broker client is closed"));
     }

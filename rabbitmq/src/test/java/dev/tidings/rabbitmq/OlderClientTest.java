@@ -4,22 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
-import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
-import java.nio.file.Path;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The POM runs this test a second time, with the version of the client that Spring Boot's parent chooses. */
 class OlderClientTest {
 
     @Test
-    void a_message_passes_with_this_version_of_the_client(@TempDir Path directory) throws Exception {
-        try (var server = EmbeddedBroker.at(directory).port(0).start();
-                var broker = RabbitBroker.builder(server.uri()).build()) {
+    void a_message_passes_with_this_version_of_the_client() throws Exception {
+        try (var broker = RabbitBroker.builder(SharedBroker.started().uri()).build()) {
             broker.start();
             broker.declare(Topology.empty().queue("any.queue"))
                     .toCompletableFuture()

@@ -174,7 +174,7 @@ class OutboundTest {
         outbound.awaitWriter();
 
         assertThat(await().until(outbound::unsent, Objects::nonNull))
-                .as("on another thread")
+                .as("another thread asks, to show that the lock is free")
                 .containsExactly(publish);
         assertThat(publish.claim()).as("the next channel may write it").isTrue();
         assertThat(confirms.isEmpty()).isTrue();

@@ -163,7 +163,7 @@ class PendingConfirmsTest {
     }
 
     @Test
-    void a_second_nack_lets_the_first_one_count() {
+    void a_second_nack_settles_the_first_publish() {
         var first = expect(1, "one");
         expect(2, "two");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.MessageProperties;
 import dev.tidings.spi.OutgoingMessage;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,16 @@ class PropertiesTest {
                 .isNull();
     }
 
+    @Test
+    void only_finite_numbers_and_times_fit() {
+        var endless = new MessageProperties(null, null, null, null, null, null, null, Instant.MAX, Map.of());
+
+        assertThat(misfit(Map.of("h", List.of(1.5, 2.5f)))).isNull();
+        assertThat(misfit(Map.of("h", Double.NaN))).contains("NaN");
+        assertThat(Properties.misfit(new OutgoingMessage("e", "k", endless, new byte[0]), 0))
+                .contains("timestamp");
+    }
+
     private static @Nullable String misfit(Map<String, Object> headers) {
         return Properties.misfit(
                 new OutgoingMessage("e", "k", MessageProperties.none().headers(headers), new byte[0]), SMALLEST_FRAME);
@@ -72,7 +83,8 @@ class PropertiesTest {
         var all = new String[9];
         Arrays.fill(all, "short");
         all[place] = text;
-        var properties = new MessageProperties(all[2], all[3], all[4], all[5], all[6], all[7], all[8], null, Map.of());
+        var properties =
+                new MessageProperties(all[2], all[3], all[4], all[5], all[6], all[7], all[8], Instant.EPOCH, Map.of());
         return Properties.misfit(new OutgoingMessage(all[0], all[1], properties, new byte[0]), SMALLEST_FRAME);
     }
 }

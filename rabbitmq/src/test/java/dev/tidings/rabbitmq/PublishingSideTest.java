@@ -213,10 +213,12 @@ class PublishingSideTest {
         var channel = ConfirmingChannel.open(rabbit.connection(), Duration.ofMillis(200), signal -> {});
         rabbit.network().freeze();
 
-        channel.add(
-                new Publish(new OutgoingMessage("", "nobody", MessageProperties.none(), new byte[64 << 20]), () -> {}));
+        var large = new OutgoingMessage("", "nobody", MessageProperties.none(), new byte[4 << 20]);
 
-        eventually().until(() -> !rabbit.connection().isOpen());
+        eventually().until(() -> {
+            channel.add(new Publish(large, () -> {}));
+            return !rabbit.connection().isOpen();
+        });
     }
 
     @Test

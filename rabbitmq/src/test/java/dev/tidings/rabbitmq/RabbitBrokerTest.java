@@ -17,9 +17,11 @@ import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
+import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Behaviour of RabbitMQ only: conflicts, deletions during use, alarms. */
 @Tag("rabbitmq")
@@ -177,20 +181,21 @@ class RabbitBrokerTest {
     /** H5: RabbitMQ cancels the consumers of a deleted queue. */
     @Test
     void consuming_continues_after_a_queue_was_deleted() throws Exception {
-        declared(Topology.empty().queue("vanishing.queue"));
+        var queue = Names.fresh().queue();
+        declared(Topology.empty().queue(queue));
         var received = new CopyOnWriteArrayList<String>();
-        broker.consume("vanishing.queue", 5, delivery -> {
+        broker.consume(queue, 5, delivery -> {
             received.add(new String(delivery.message().body(), UTF_8));
             delivery.ack();
         });
-        publish("vanishing.queue");
+        publish(queue);
         await().until(() -> received.size() == 1);
 
         try (var channel = other.createChannel()) {
-            channel.queueDelete("vanishing.queue");
+            channel.queueDelete(queue);
         }
 
-        await().until(() -> publish("vanishing.queue") instanceof PublishOutcome.Confirmed);
+        await().until(() -> publish(queue) instanceof PublishOutcome.Confirmed);
         await().until(() -> received.size() == 2);
     }
 
@@ -359,10 +364,18 @@ class RabbitBrokerTest {
                     .hasMessageNotContaining("s3cret");
     }
 
-    @Test
-    void a_long_header_name_does_not_affect_other_publishes() {
+    static List<MessageProperties> unfitProperties() {
+        return List.of(
+                MessageProperties.none().headers(Map.of("n".repeat(256), "value")),
+                MessageProperties.none().headers(Map.of("ratio", Double.NaN)),
+                MessageProperties.none().headers(Map.of("ratios", List.of(Float.POSITIVE_INFINITY))),
+                new MessageProperties(null, null, null, null, null, null, null, Instant.MAX, Map.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unfitProperties")
+    void an_unfit_property_does_not_affect_other_publishes(MessageProperties odd) {
         declared(Topology.empty().queue("bystander.queue"));
-        var odd = MessageProperties.none().headers(Map.of("n".repeat(256), "value"));
 
         for (int i = 0; i < 20; i++) {
             var bystander =
@@ -372,6 +385,27 @@ class RabbitBrokerTest {
             assertThat(bystander.toCompletableFuture().join()).isEqualTo(new PublishOutcome.Confirmed());
             assertThat(refused.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Refused.class);
         }
+    }
+
+    /** The broker adds its own headers, and then sends a frame above the size that it has agreed to. */
+    @Test
+    void a_redelivery_with_an_oversized_header_frame_arrives() throws Exception {
+        var queue = Names.fresh().queue();
+        declared(Topology.empty().queue(queue));
+        var filler = Map.<String, Object>of("f", "x".repeat(other.getFrameMax() - 36));
+        try (var channel = other.createChannel()) {
+            channel.basicPublish(
+                    "", queue, Properties.outgoing(MessageProperties.none().headers(filler)), new byte[1]);
+        }
+        var again = new CompletableFuture<Delivery>();
+
+        broker.consume(queue, 1, delivery -> {
+            if (delivery.redelivered()) again.complete(delivery);
+            else delivery.requeue();
+        });
+
+        await().until(again::isDone);
+        assertThat(again.get().message().properties().headers()).containsKeys("f", "x-delivery-count");
     }
 
     private void declared(Topology topology) {

@@ -30,7 +30,6 @@ final class WatchedConnection implements BeforeEachCallback, AfterEachCallback {
         network = new CutConnections(RabbitNode.shared().port());
         connection = connect(network.port());
         operator = connect(RabbitNode.shared().port()).createChannel();
-        operator.confirmSelect();
     }
 
     @Override
