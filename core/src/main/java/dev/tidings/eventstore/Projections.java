@@ -25,7 +25,8 @@ public interface Projections {
      *
      * @param projection the name of the new version, such as {@code customer-orders.v2}
      * @param differences whether to switch even if rows differ
-     * @param atMost how long to wait until both versions have reached the same event
+     * @param atMost how long to wait until both versions have reached the same event, and for each batch that is
+     *     still running
      * @throws UnavailableException if the database does not answer
      */
     SwitchResult switchTo(String projection, Differences differences, Duration atMost);

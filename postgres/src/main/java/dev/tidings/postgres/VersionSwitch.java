@@ -1,12 +1,11 @@
 package dev.tidings.postgres;
 
-import static java.util.stream.Collectors.joining;
+import static dev.tidings.postgres.NotSwitchedException.notReady;
 
 import dev.tidings.eventstore.Projections.Differences;
 import dev.tidings.eventstore.SwitchResult;
 import dev.tidings.eventstore.SwitchResult.Difference;
 import dev.tidings.eventstore.SwitchResult.Different;
-import dev.tidings.eventstore.SwitchResult.NotReady;
 import dev.tidings.eventstore.SwitchResult.Switched;
 import dev.tidings.spi.DatabaseOutage;
 import java.sql.Connection;
@@ -17,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The switch of a projection to another version. Not thread-safe; for one switch.
@@ -25,6 +26,8 @@ import java.util.concurrent.locks.LockSupport;
  * their rows, compares the tables and replaces the views.
  */
 final class VersionSwitch {
+
+    private static final Logger log = LoggerFactory.getLogger(VersionSwitch.class);
 
     /** Selects the rows of the wanted version and of the live one. */
     private static final String BOTH = """
@@ -55,35 +58,7 @@ final class VersionSwitch {
 
     private static final String MAKE_LIVE = """
         update {schema}.event_projection set is_live = (name = ?), halts_at = null, halts_until = null
-         where family = (select family from {schema}.event_projection where name = ? limit 1)""";
-
-    private static final String COMMON_COLUMNS = """
-        select quote_ident(a.attname) from pg_attribute a join pg_attribute b on b.attname = a.attname
-         where a.attrelid = ?::regclass and b.attrelid = ?::regclass
-           and a.attnum > 0 and b.attnum > 0 and not a.attisdropped and not b.attisdropped
-         order by a.attnum""";
-
-    /**
-     * Selects the columns for a view that gets another table. A view cannot lose columns, so a column that the new
-     * table lacks is null.
-     */
-    private static final String COLUMNS_OF_VIEW = """
-        select string_agg(c.text, ', ' order by c.place)
-          from (select v.attnum as place,
-                       case when t.attname is null then 'null::' || format_type(v.atttypid, v.atttypmod) || ' as ' else '' end
-                           || quote_ident(v.attname) as text
-                  from pg_attribute v
-                  left join pg_attribute t on t.attrelid = ?::regclass and t.attname = v.attname and t.attnum > 0
-                                          and not t.attisdropped
-                 where v.attrelid = ?::regclass and v.attnum > 0 and not v.attisdropped
-                union all
-                select 10000 + t.attnum, quote_ident(t.attname)
-                  from pg_attribute t
-                 where t.attrelid = ?::regclass and t.attnum > 0 and not t.attisdropped
-                   and not exists (select from pg_attribute v where v.attrelid = ?::regclass and v.attname = t.attname)) c""";
-
-    private static final String LOCK_NOT_AVAILABLE = "55P03";
-    private static final String INVALID_TABLE_DEFINITION = "42P16";
+         where family = (select family from {schema}.event_projection where name = ? limit 1) and (is_live or name = ?)""";
 
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final int FAR = 10_000;
@@ -110,45 +85,46 @@ final class VersionSwitch {
         }
     }
 
-    /** A rollback of the switch, with its result. */
-    private static final class NotSwitchedException extends SQLException {
-
-        private static final long serialVersionUID = 1;
-
-        private final transient SwitchResult result;
-
-        NotSwitchedException(SwitchResult result) {
-            super(result.toString());
-            this.result = result;
-        }
-    }
-
     SwitchResult run(Differences differences, Duration atMost) {
         return DatabaseOutage.ask(() -> {
             try {
-                var names = halt(atMost);
-                try {
-                    awaitHalt(atMost);
-                    database.transact(connection -> compareAndSwitch(connection, differences));
-                } finally {
-                    goOn(names);
-                }
-                return new Switched();
+                return switchWhenHalted(halt(atMost), differences, atMost);
             } catch (NotSwitchedException e) {
-                return e.result;
+                return e.result();
             }
         });
     }
 
-    private static NotSwitchedException notReady(String why) {
-        return new NotSwitchedException(new NotReady(why));
+    private SwitchResult switchWhenHalted(List<String> names, Differences differences, Duration atMost)
+            throws SQLException {
+        try {
+            awaitHalt(atMost);
+            return database.transact(connection -> compareAndSwitch(connection, lock(connection, atMost), differences));
+        } catch (SQLException | RuntimeException e) {
+            goOn(names, atMost); // a successful switch ends the halt itself
+            throw e;
+        }
+    }
+
+    private List<Version> lock(Connection connection, Duration atMost) throws SQLException {
+        SwitchLocks.limitWaits(connection, atMost);
+        try {
+            return versions(connection, BOTH_LOCKED);
+        } catch (SQLException e) {
+            throw SwitchLocks.isBusy(e)
+                    ? notReady("A batch of the projection is still running. Try again when it has ended.")
+                    : e;
+        }
+    }
+
+    private static NotSwitchedException changedMeanwhile() {
+        return notReady("The projection has changed in the meantime. Try again.");
     }
 
     private List<String> halt(Duration atMost) throws SQLException {
         return database.transact(connection -> {
-            var both = versions(connection, BOTH_LOCKED);
-            requireComparable(connection, both);
-            var names = names(both);
+            requireComparable(connection, versions(connection, BOTH)); // before a lock can stop the live version
+            var names = names(lock(connection, atMost));
             try (var statement = connection.prepareStatement(schema.in(HALT))) {
                 var array = SqlArrays.of(connection, "text", names, name -> name);
                 statement.setLong(1, atMost.plus(atMost).toMillis());
@@ -225,6 +201,7 @@ final class VersionSwitch {
                     .filter(version -> !version.hasHalted())
                     .toList();
             if (late.isEmpty()) return;
+            if (late.getFirst().halt() == 0) throw changedMeanwhile();
             if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted())
                 throw notReady(late.getFirst().name() + " has not reached position "
                         + late.getFirst().halt() + " in time. Check that an instance runs it.");
@@ -232,98 +209,42 @@ final class VersionSwitch {
         }
     }
 
-    private void goOn(List<String> names) throws SQLException {
-        database.call(connection -> {
-            try (var statement = connection.prepareStatement(schema.in(GO_ON))) {
-                statement.setArray(1, SqlArrays.of(connection, "text", names, name -> name));
-                return statement.executeUpdate();
-            }
-        });
+    private void goOn(List<String> names, Duration atMost) {
+        try {
+            database.transact(connection -> {
+                SwitchLocks.limitWaits(connection, atMost);
+                try (var statement = connection.prepareStatement(schema.in(GO_ON))) {
+                    statement.setArray(1, SqlArrays.of(connection, "text", names, name -> name));
+                    return statement.executeUpdate();
+                }
+            });
+        } catch (SQLException e) {
+            log.warn("projections stay halted until the halt expires: names={} reason={}", names, e.toString());
+        }
     }
 
-    private SwitchResult compareAndSwitch(Connection connection, Differences differences) throws SQLException {
-        var both = versions(connection, BOTH_LOCKED);
+    private SwitchResult compareAndSwitch(Connection connection, List<Version> both, Differences differences)
+            throws SQLException {
         var next = both.stream().filter(version -> !version.isLive()).findFirst();
-        if (next.isEmpty() || !both.stream().allMatch(Version::hasHalted))
-            throw notReady("The projection has changed in the meantime. Try again.");
+        if (next.isEmpty() || !both.stream().allMatch(Version::hasHalted)) throw changedMeanwhile();
         requireNothingParked(connection, both);
         var found = new ArrayList<Difference>();
-        for (var live : both) if (live.isLive()) found.addAll(compare(connection, live, next.get()));
+        for (var live : both)
+            if (live.isLive())
+                found.addAll(ReadModelTables.compare(
+                        connection, live.tables(), next.get().tables()));
         if (!found.isEmpty() && differences == Differences.REFUSED)
             throw new NotSwitchedException(new Different(found));
-        replaceViews(connection, next.get());
+
         try (var statement = connection.prepareStatement(schema.in(MAKE_LIVE))) {
             statement.setString(1, wanted);
             statement.setString(2, wanted);
+            statement.setString(3, wanted);
             statement.executeUpdate();
         }
+        // Last, because readers wait from here to the commit.
+        ReadModelTables.replaceViews(connection, wanted, next.get().tables());
+
         return new Switched();
-    }
-
-    private static List<Difference> compare(Connection connection, Version live, Version next) throws SQLException {
-        var found = new ArrayList<Difference>();
-        for (var view : next.tables().keySet()) {
-            var before = live.tables().get(view);
-            if (before != null)
-                found.addAll(compare(connection, view, before, next.tables().get(view)));
-        }
-        return found;
-    }
-
-    /** Compares checksums first, which costs much less than to compare rows. */
-    private static List<Difference> compare(Connection connection, String view, String before, String after)
-            throws SQLException {
-        var columns = commonColumns(connection, before, after);
-        if (columns.isEmpty()) throw notReady(before + " and " + after + " have no column in common.");
-        var row = "row(" + columns + ")::text";
-        if (checksum(connection, row, before).equals(checksum(connection, row, after))) return List.of();
-        return List.of(new Difference(
-                view, rowsOnlyIn(connection, columns, before, after), rowsOnlyIn(connection, columns, after, before)));
-    }
-
-    private static String commonColumns(Connection connection, String before, String after) throws SQLException {
-        try {
-            return StoreInspection.strings(connection, COMMON_COLUMNS, before, after).stream()
-                    .collect(joining(", "));
-        } catch (SQLException e) {
-            throw notReady("Cannot compare " + before + " with " + after + ": " + e.getMessage());
-        }
-    }
-
-    private static String checksum(Connection connection, String row, String table) throws SQLException {
-        var sql = "select count(*) || '/' || coalesce(sum(hashtextextended(" + row + ", 0)::numeric), 0) from " + table;
-        return StoreInspection.strings(connection, sql).getFirst();
-    }
-
-    private static long rowsOnlyIn(Connection connection, String columns, String one, String other)
-            throws SQLException {
-        var row = "row(" + columns + ")::text"; // a column may have a type without equality
-        var sql = "select count(*) from (select " + row + " from " + one + " except all select " + row + " from "
-                + other + ") d";
-        return Long.parseLong(StoreInspection.strings(connection, sql).getFirst());
-    }
-
-    /** Gives up after half a second if a reader locks a view, because other readers would queue behind this. */
-    private static void replaceViews(Connection connection, Version next) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute("set local lock_timeout = '500ms'");
-            for (var each : next.tables().entrySet()) {
-                var view = each.getKey();
-                var table = each.getValue();
-                var columns = StoreInspection.strings(connection, COLUMNS_OF_VIEW, table, view, table, view)
-                        .getFirst();
-                statement.execute("create or replace view " + view + " as select " + columns + " from " + table);
-            }
-        } catch (SQLException e) {
-            throw notReady("Cannot replace a view of " + next.name() + ": " + e.getMessage() + ". " + remedy(e));
-        }
-    }
-
-    private static String remedy(SQLException failure) {
-        return switch (failure.getSQLState()) {
-            case LOCK_NOT_AVAILABLE -> "A transaction is still reading the view. Try again when it has ended.";
-            case INVALID_TABLE_DEFINITION -> "A column must have the same type in all versions.";
-            case null, default -> "Check that the view and the table exist, and that this role owns the view.";
-        };
     }
 }

@@ -3,8 +3,10 @@ package dev.tidings.postgres;
 import static dev.tidings.testkit.contract.store.StoreSteps.begin;
 import static dev.tidings.testkit.contract.store.StoreSteps.meanwhile;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.UnavailableException;
 import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.eventstore.Projections.Differences;
 import dev.tidings.eventstore.SwitchResult;
@@ -13,14 +15,18 @@ import dev.tidings.eventstore.SwitchResult.Different;
 import dev.tidings.eventstore.SwitchResult.NotReady;
 import dev.tidings.eventstore.SwitchResult.Switched;
 import dev.tidings.spi.store.ProjectionLog.Registration;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The switch between two versions of a read model. No instance runs them: each test sets their positions. */
 class VersionSwitchTest {
@@ -135,12 +141,14 @@ class VersionSwitchTest {
     }
 
     @Test
-    void a_long_reader_of_the_view_refuses_the_switch() throws SQLException {
+    void a_long_reader_of_the_view_prevents_the_switch() throws SQLException {
         try (var reader = begin(schema);
                 var statement = reader.createStatement()) {
             statement.execute("select from model.orders");
+            var result = meanwhile(() -> switchToSecond(LONG));
 
-            assertRefused(switchToSecond(LONG), "A transaction is still reading");
+            await().until(result::isDone);
+            assertRefused(result.join(), "A transaction is still reading");
         }
     }
 
@@ -150,6 +158,98 @@ class VersionSwitchTest {
 
         assertThat(switchToSecond(LONG)).asString().contains("Check that the view and the table exist");
         assertThat(live()).containsExactly("v1");
+    }
+
+    @Test
+    void a_view_keeps_its_security_options() throws SQLException {
+        schema.execute("alter view model.orders set (security_invoker = true, security_barrier = true)");
+
+        assertThat(switchToSecond(LONG)).isEqualTo(new Switched());
+
+        assertThat(schema.text("select reloptions from pg_class where oid = 'model.orders'::regclass"))
+                .contains("security_invoker=true", "security_barrier=true");
+    }
+
+    @Test
+    void a_batch_of_a_third_version_delays_nothing() throws SQLException {
+        schema.store().projectionLog().register(new Registration("v3", "orders", 1, false, true, Map.of()));
+        try (var batch = batchOf("v3")) {
+            assertThat(switchToSecond(LONG)).isEqualTo(new Switched());
+            batch.rollback();
+        }
+    }
+
+    @Test
+    void an_endless_batch_prevents_the_switch() throws Exception {
+        try (var batch = batchOf("v2")) {
+            var result = meanwhile(() -> switchToSecond(Duration.ofMillis(100)));
+
+            await().until(result::isDone);
+            assertRefused(result.get(), "A batch of the projection is still running");
+            batch.rollback();
+        }
+    }
+
+    @Test
+    void a_halt_that_another_switch_ends_is_noticed() throws Exception {
+        var result = waitingSwitch();
+
+        schema.execute("update {schema}.event_projection set halts_at = null");
+
+        await().until(result::isDone);
+        assertRefused(result.get(), "changed in the meantime");
+    }
+
+    @Test
+    void a_committed_switch_needs_the_database_no_more() throws SQLException {
+        try (var session = new OneSession()) {
+            session.answer("getAutoCommit", () -> {
+                if (live().contains("v2")) throw new SQLException("connection lost", "08006");
+                return true;
+            });
+
+            assertThat(switchOn(session)).isEqualTo(new Switched());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void each_transaction_of_a_switch_ends_when_frozen(boolean isRefused) throws SQLException {
+        if (isRefused) schema.execute("delete from model.v2");
+        try (var session = new OneSession()) {
+            var limits = new ArrayList<String>();
+            session.answer(
+                    "commit",
+                    () -> limits.addAll(
+                            StoreInspection.strings(session.connection(), "show idle_in_transaction_session_timeout")));
+
+            switchOn(session);
+
+            assertThat(limits).containsExactly("10s", "10s");
+        }
+    }
+
+    @Test
+    void an_outage_is_not_blamed_on_the_view() throws SQLException {
+        try (var session = new OneSession()) {
+            session.answer("createStatement", () -> {
+                throw new SQLException("connection lost", "08006");
+            });
+
+            assertThatThrownBy(() -> switchOn(session)).isInstanceOf(UnavailableException.class);
+        }
+        assertNothingChanged();
+    }
+
+    private SwitchResult switchOn(OneSession session) {
+        return PostgresStore.of(session.pool(), schema.name()).projections().switchTo("v2", Differences.REFUSED, LONG);
+    }
+
+    private Connection batchOf(String version) throws SQLException {
+        var batch = begin(schema);
+        StoreInspection.strings(
+                batch, "select name from " + schema.name() + ".event_projection where name = ? for update", version);
+        return batch;
     }
 
     /** Begins a switch that waits for five more positions of the new version. */
