@@ -506,6 +506,8 @@
                   <arg>-Dorg.slf4j.simpleLogger.defaultLogLevel=${mutation.log}</arg>
                   <arg>-Djunit.jupiter.extensions.autodetection.enabled=true</arg>
                   <arg>-Dtidings.patience.seconds=${mutation.patience}</arg>
+                  <!-- Killed JVMs leave the data of their servers behind. -->
+                  <arg>-Djava.io.tmpdir=${project.build.directory}</arg>
                   <arg>-Xmx1g</arg>
                 </jvmArgs>
                 <outputFormats>

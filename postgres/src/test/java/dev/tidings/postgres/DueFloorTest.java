@@ -81,7 +81,7 @@ class DueFloorTest {
                 .isTrue();
     }
 
-    /** Any search may be the full one of its second, so the first step repeats until it meets another. */
+    /** One search a second is a full one. So the first step repeats until a search misses the row. */
     private static void assertFoundOnlyByAFullSearch(String table, String oldRow, Callable<Boolean> finds) {
         await().until(() -> {
             shared.get().execute("delete from {schema}." + table);

@@ -1,7 +1,6 @@
 package dev.tidings.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.eventstore.ExpectedVersion;
@@ -13,7 +12,6 @@ import dev.tidings.spi.store.EventLog.EventRecord;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -122,15 +119,14 @@ class SkippedEventsTest {
     /** @param log gives the log for each page */
     private static List<EventRecord> readUntil(AtomicBoolean ended, Supplier<EventLog> log) {
         var seen = new ArrayList<EventRecord>();
-        var after = new AtomicLong();
-        await().forever().pollInterval(Duration.ofMillis(1)).until(() -> {
+        long after = 0;
+        while (true) { // without a pause, to meet appends between any two of their steps
             boolean isLastLook = ended.get();
-            var page = log.get().next(after.get(), TYPES, 1000);
+            var page = log.get().next(after, TYPES, 1000);
             seen.addAll(page.events());
-            after.set(page.upTo());
-            return isLastLook && page.events().isEmpty();
-        });
-        return seen;
+            after = page.upTo();
+            if (isLastLook && page.events().isEmpty()) return seen;
+        }
     }
 
     private void assertAll(List<EventRecord> seen) {

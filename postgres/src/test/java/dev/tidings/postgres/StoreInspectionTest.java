@@ -79,9 +79,10 @@ class StoreInspectionTest {
     void days_are_missing_until_their_partitions_exist() throws SQLException {
         assertThat(store.daysMissing(1)).hasSize(2);
 
-        schema.store().inbox().keep(Map.of(), Duration.ofDays(7));
-
-        assertThat(store.daysMissing(1)).isEmpty();
+        await().until(() -> {
+            schema.store().inbox().keep(Map.of(), Duration.ofDays(7)); // gives up if a vacuum holds the table
+            return store.daysMissing(1).isEmpty();
+        });
     }
 
     @Test
@@ -179,6 +180,7 @@ class StoreInspectionTest {
                     StoreSteps.meanwhile(schema.store()::backlogs));
 
             await().until(() -> questions.stream().allMatch(CompletableFuture::isCompletedExceptionally));
+            for (var each : questions) assertThat(each.exceptionNow()).hasMessageContaining("canceling statement");
         }
     }
 

@@ -38,6 +38,13 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
     private static final Path DIRECTORY = temporaryDirectory();
     private static final int PORT = FreePort.take();
 
+    /** Selects the statements that drop the databases of earlier classes, and then their roles. */
+    private static final String DROP_LEFTOVERS = """
+        select format('drop database %I with (force)', datname) from pg_database where datdba = current_user::regrole
+        union
+        select 'drop role ' || roleid::regrole from pg_auth_members where member = current_user::regrole and admin_option
+        order by 1""";
+
     private static volatile EmbeddedDatabase server = startServer();
     private static boolean running = true;
 
@@ -53,7 +60,10 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
         start();
         var maintenance = JdbcClient.create(new DriverManagerDataSource(
                 "jdbc:postgresql://127.0.0.1:" + PORT + "/postgres", server.user(), server.password()));
-        maintenance.sql("drop database tidings with (force)").update();
+        for (var drop : maintenance
+                .sql(DROP_LEFTOVERS)
+                .query((row, number) -> row.getString(1))
+                .list()) maintenance.sql(drop).update();
         maintenance.sql("create database tidings").update();
         outside().sql("create table berth (ship text not null)").update();
     }

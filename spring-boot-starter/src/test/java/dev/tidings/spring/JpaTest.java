@@ -12,6 +12,7 @@ import dev.tidings.Transaction;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
+import java.util.ArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,8 +218,10 @@ class JpaTest {
                             .sql("select name from vessel")
                             .query(String.class);
 
-                    begun.beforeCommit(() -> assertThat(name.single()).isEqualTo("Fram"));
-                    return true;
+                    var seen = new ArrayList<String>();
+                    begun.beforeCommit(() -> seen.add(name.single()));
+
+                    return assertThat(seen).containsExactly("Fram");
                 }));
     }
 

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Compares appends and reads in event stores of different sizes. With the same streams in use, only the size differs.
+ * Compares appends and reads in event stores of different sizes. With the same streams in use, the size alone counts.
  * With all streams in use, the data also outgrow the cache; bare statements on the same tables show that limit.
  */
 public final class EventGrowth implements Scenario {
@@ -61,10 +61,16 @@ public final class EventGrowth implements Scenario {
                     .flatMap(size -> Stream.of(size.library(), size.bare()))
                     .toList();
             try (var crew = Crew.of(libraries, database.place(Place.NOWHERE))) {
+                // Otherwise, a turn would be faster if the one before it used the same table.
+                var fillCache = new Pace(plan.seconds() / 3, 0);
                 var pace = new Pace(plan.seconds(), 0);
-                Turn reading = (library, load) -> crew.worker(library).read(load, pace);
+                Turn reading = (library, load) -> {
+                    crew.worker(library).read(load, fillCache);
+                    return crew.worker(library).read(load, pace);
+                };
                 Turn appending = (library, load) -> {
-                    database.shrinkEvents(SMALLEST.schema()); // one turn doubles it
+                    crew.worker(library).append(load, fillCache);
+                    database.shrinkEvents(SMALLEST.schema()); // one turn doubles it; the others keep their appends
                     return crew.worker(library).append(load, pace);
                 };
                 var read = new Rounds(this, plan).of(competitors(plan, reading));

@@ -1,6 +1,7 @@
 package dev.tidings.testkit.rabbit;
 
 import dev.tidings.testkit.internal.process.OwnSession;
+import dev.tidings.testkit.internal.process.Watchdog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -114,6 +115,7 @@ final class RabbitPrograms {
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile())
                     .start();
+            Watchdog.over(process);
             if (!process.waitFor(CTL_DEADLINE.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new IllegalStateException(String.join(" ", command) + " did not end within " + CTL_DEADLINE);

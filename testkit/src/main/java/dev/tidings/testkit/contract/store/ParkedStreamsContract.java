@@ -122,7 +122,7 @@ interface ParkedStreamsContract {
     }
 
     @Test
-    default void an_event_is_applied_once_passed_and_not_parked() throws SQLException {
+    default void a_passed_event_counts_as_applied_unless_parked() throws SQLException {
         var orders = projection("orders");
         var events = new EventSteps(fixture());
         events.append(ORDER, ExpectedVersion.any(), "1", "2", "3", "4");

@@ -15,7 +15,7 @@ public final class OwnSession {
 
     private OwnSession() {}
 
-    /** Prepares the program, which keeps the process id. Without {@code setsid}, it runs in this JVM's session. */
+    /** Prepares a process that is the program itself. Without {@code setsid}, it runs in this JVM's session. */
     public static ProcessBuilder of(List<String> command) {
         var words = new ArrayList<>(command);
         if (Files.isExecutable(SETSID)) words.addFirst(SETSID.toString());
