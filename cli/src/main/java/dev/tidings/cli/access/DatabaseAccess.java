@@ -1,7 +1,9 @@
 package dev.tidings.cli.access;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -10,8 +12,8 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** The address of the database, with credentials. */
-public final class DatabaseAccess {
+/** The connections of one command to the database. They stay open until {@link #close()}, because a login is slow. */
+public final class DatabaseAccess implements AutoCloseable {
 
     private static final int CONNECT_SECONDS = 5;
     private static final int ANSWER_SECONDS = 60;
@@ -27,9 +29,14 @@ public final class DatabaseAccess {
     }
 
     private final PGSimpleDataSource source;
+    private final HikariDataSource pool = new HikariDataSource();
 
     private DatabaseAccess(PGSimpleDataSource source) {
         this.source = source;
+        pool.setDataSource(source);
+        pool.setMinimumIdle(0);
+        pool.setConnectionTimeout(SECONDS.toMillis(source.getLoginTimeout()));
+        pool.setInitializationFailTimeout(-1); // reachable() makes the test connection
     }
 
     /** @param environment must contain a database URL */
@@ -49,6 +56,7 @@ public final class DatabaseAccess {
         source.setConnectTimeout(CONNECT_SECONDS);
         source.setLoginTimeout(2 * CONNECT_SECONDS);
         source.setSocketTimeout(ANSWER_SECONDS);
+        source.setPrepareThreshold(0); // behind a pooler, the next transaction may get another session
         source.setApplicationName("tidings");
         return new DatabaseAccess(source);
     }
@@ -56,7 +64,7 @@ public final class DatabaseAccess {
     /** Returns a source of connections, after a test connection. */
     public DataSource reachable() throws UnreachableException {
         try (var connection = source.getConnection()) {
-            if (!connection.isClosed()) return source;
+            if (!connection.isClosed()) return pool;
             throw new SQLException("the connection closed at once", "08006");
         } catch (SQLException e) {
             throw new UnreachableException(address(), DatabaseReason.of(e), DatabaseReason.remedy(e));
@@ -71,6 +79,11 @@ public final class DatabaseAccess {
                 .mapToObj(i -> names[i] + (ports[i] == 0 ? "" : ":" + ports[i]))
                 .collect(Collectors.joining(","));
         return servers + "/" + source.getDatabaseName();
+    }
+
+    @Override
+    public void close() {
+        pool.close();
     }
 
     private static UnreachableException unusable(String reason, String remedy) {

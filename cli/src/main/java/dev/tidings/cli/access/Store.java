@@ -81,8 +81,7 @@ public final class Store {
         if (environment.databaseUrl() == null)
             throw wrong("This needs a database: set TIDINGS_DATABASE_URL, TIDINGS_DATABASE_USER and"
                     + " TIDINGS_DATABASE_PASSWORD.");
-        try {
-            var access = DatabaseAccess.of(environment);
+        try (var access = DatabaseAccess.of(environment)) {
             return work.on(access.reachable(), access.address());
         } catch (UnreachableException e) {
             return failed(e.address() + ": " + e.reason(), e.remedy());

@@ -70,8 +70,7 @@ final class Doctor {
     private Part database() {
         if (environment.databaseUrl() == null)
             return new Part.NotLookedAt(EnvironmentVariables.DATABASE_URL + " is not set");
-        try {
-            var access = DatabaseAccess.of(environment);
+        try (var access = DatabaseAccess.of(environment)) {
             lookAt(access.reachable());
             return new Part.Seen(access.address());
         } catch (UnreachableException e) {
