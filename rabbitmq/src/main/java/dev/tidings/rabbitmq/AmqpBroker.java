@@ -42,14 +42,14 @@ final class AmqpBroker implements Broker {
 
     AmqpBroker(
             Function<String, Connector> connectors, TopologyMode topology, Duration confirmTimeout, int maxInFlight) {
+        var environment = Environment.system();
         this.publishingSide = new PublishingSide(
                 new DeclaredTopology(topology, conditions),
-                confirmTimeout,
-                maxInFlight,
+                new PublishingSide.Limits(confirmTimeout, maxInFlight),
                 this::publishingStatus,
-                this::publishingEnded);
+                this::publishingEnded,
+                environment);
         this.consumingSide = new ConsumingSide(topology);
-        var environment = Environment.system();
         this.publishing = new ConnectionSupervisor(
                 "publishing", connectors.apply("publishing"), publishingSide, conditions, environment);
         this.consuming = new ConnectionSupervisor(

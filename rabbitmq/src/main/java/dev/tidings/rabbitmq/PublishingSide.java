@@ -6,6 +6,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import java.io.IOException;
@@ -44,13 +45,14 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
     private final Semaphore window;
     private final Supplier<BrokerStatus> status;
     private final Ended ended;
+    private final Environment environment;
     private final Quarantine quarantine = new Quarantine(this::tryAlone, this::forward);
     private volatile @Nullable Connection connection;
     private volatile @Nullable ConfirmingChannel channel;
     private volatile boolean closed;
     private volatile Shared listener = new Shared(); // for the current channel
     private volatile @Nullable CountDownLatch renewal; // publishing waits for its end
-    private long renewedAt = System.nanoTime() - RENEWAL.toNanos(); // only for the supervisor's thread
+    private long renewedAt; // only for the supervisor's thread
 
     /** Called when the channel has closed or must be replaced. */
     interface Ended {
@@ -58,14 +60,26 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
         void tell(boolean byAMessage);
     }
 
+    /**
+     * @param timeout how long a publish waits for room, and then for its confirm
+     * @param maxInFlight how many publishes may wait for their confirms
+     */
+    record Limits(Duration timeout, int maxInFlight) {}
+
     PublishingSide(
-            DeclaredTopology topology, Duration timeout, int maxInFlight, Supplier<BrokerStatus> status, Ended ended) {
+            DeclaredTopology topology,
+            Limits limits,
+            Supplier<BrokerStatus> status,
+            Ended ended,
+            Environment environment) {
         this.topology = topology;
-        this.timeout = timeout;
-        this.maxInFlight = maxInFlight;
+        this.timeout = limits.timeout();
+        this.maxInFlight = limits.maxInFlight();
         this.window = new Semaphore(maxInFlight);
         this.status = status;
         this.ended = ended;
+        this.environment = environment;
+        this.renewedAt = environment.nanoTime() - RENEWAL.toNanos();
     }
 
     DeclaredTopology topology() {
@@ -134,7 +148,7 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
      * again. A new channel learns the current state.
      */
     private void renewAfterRefusal(Connection connection, ConfirmingChannel current) throws IOException {
-        long now = System.nanoTime();
+        long now = environment.nanoTime();
         if (!listener.hasRefused || now - renewedAt < RENEWAL.toNanos()) return;
         renewedAt = now;
         if (!(status.get() instanceof BrokerStatus.Connected)) return; // a blocked broker opens no channel
@@ -151,10 +165,7 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
         var over = new CountDownLatch(1);
         renewal = over;
         try {
-            if (window.tryAcquire(maxInFlight, LONGEST_BREAK.toNanos(), TimeUnit.NANOSECONDS))
-                window.release(maxInFlight);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            awaitVerdicts(LONGEST_BREAK);
         } finally {
             renewal = null;
             over.countDown();
@@ -230,8 +241,12 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
     /** Accepts no more publishes, and waits until all have their verdicts, at most for {@code atMost}. */
     void stop(Duration atMost) {
         closed = true;
+        awaitVerdicts(atMost);
+    }
+
+    private void awaitVerdicts(Duration atMost) {
         try {
-            if (window.tryAcquire(maxInFlight, atMost.toNanos(), TimeUnit.NANOSECONDS)) window.release(maxInFlight);
+            if (environment.tryAcquire(window, maxInFlight, atMost)) window.release(maxInFlight);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

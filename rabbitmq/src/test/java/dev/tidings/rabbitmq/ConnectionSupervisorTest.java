@@ -7,10 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.Connection;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
-import dev.tidings.spi.Environment;
 import dev.tidings.testkit.Patience;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -151,38 +148,21 @@ class ConnectionSupervisorTest {
 
     private ConnectionSupervisor started(String address) {
         var connector = new Connector(RabbitAddress.parse(address), "test", null);
-        var supervisor =
-                new ConnectionSupervisor("publishing", connector, new NotedCalls(), conditions, notingPauses());
+        var supervisor = new ConnectionSupervisor(
+                "publishing", connector, new NotedCalls(), conditions, new ManualTime(now, this::awaitNudge));
         supervisor.start();
         return supervisor;
     }
 
-    private Environment notingPauses() {
-        return (Environment) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Environment.class},
-                (self, method, arguments) -> switch (method.getName()) {
-                    case "nanoTime" -> now.get();
-                    case "tryAcquire" -> awaitNudge((Semaphore) arguments[0], (Duration) arguments[2]);
-                    default -> {
-                        try {
-                            yield method.invoke(Environment.system(), arguments);
-                        } catch (InvocationTargetException e) {
-                            throw e.getCause();
-                        }
-                    }
-                });
-    }
-
     /** A pause passes at once. Only a supervisor without work really waits. */
-    private boolean awaitNudge(Semaphore nudges, Duration atMost) throws InterruptedException {
+    private boolean awaitNudge(Semaphore nudges, int count, Duration atMost) throws InterruptedException {
         if (atMost.toNanos() < Long.MAX_VALUE) {
             now.addAndGet(atMost.toNanos());
             pauses.add(atMost);
             return false;
         }
         idle.release();
-        nudges.acquire();
+        nudges.acquire(count);
         return true;
     }
 

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.Connection;
 import dev.tidings.BrokerStatus;
 import dev.tidings.MessageProperties;
+import dev.tidings.rabbitmq.PublishingSide.Limits;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.PublishOutcome.NotSent;
@@ -18,12 +20,14 @@ import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.contract.store.StoreSteps;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,8 +45,10 @@ class PublishingSideTest {
     private final Names names = Names.fresh();
     private final BlockingQueue<Boolean> endedByAMessage = new LinkedBlockingQueue<>();
     private volatile BrokerStatus status = new BrokerStatus.Connected("a broker");
-    private final PublishingSide side = new PublishingSide(
-            new DeclaredTopology(TopologyMode.DECLARE, new Conditions()), LONG, 8, () -> status, endedByAMessage::add);
+    private final AtomicLong now = new AtomicLong(Duration.ofDays(1).toNanos());
+    private final List<Duration> expiredWaits = new ArrayList<>();
+    private final PublishingSide side =
+            side(new DeclaredTopology(TopologyMode.DECLARE, new Conditions()), new Limits(LONG, 8));
 
     @BeforeEach
     void openChannel() throws Exception {
@@ -58,7 +64,7 @@ class PublishingSideTest {
         pass();
 
         assertThat(rabbit.channels()).endsWith(channel);
-        assertThat(side.untilRetry(System.nanoTime())).isEqualTo(Long.MAX_VALUE);
+        assertThat(side.untilRetry(now.get())).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -148,21 +154,21 @@ class PublishingSideTest {
     void a_nack_replaces_the_channel_but_not_too_often() throws Exception {
         var first = rabbit.channels().getLast();
         provokeNack();
-        long before = System.nanoTime();
-        assertThat(side.untilRetry(before)).isZero();
+        assertThat(side.untilRetry(now.get())).isZero();
 
         pass();
 
         eventually().until(() -> !first.isOpen());
         provokeNack();
-        assertThat(Duration.ofNanos(side.untilRetry(before))).isGreaterThanOrEqualTo(Duration.ofSeconds(5));
         var second = rabbit.channels().getLast();
-        eventually().until(() -> {
-            pass();
-            return !second.isOpen();
-        });
-        assertThat(System.nanoTime() - before)
-                .isGreaterThanOrEqualTo(Duration.ofSeconds(5).toNanos());
+        now.addAndGet(Duration.ofSeconds(5).toNanos() - 1);
+        assertThat(side.untilRetry(now.get())).isOne();
+        pass();
+        assertThat(rabbit.channels()).endsWith(second);
+
+        now.incrementAndGet();
+        pass();
+        eventually().until(() -> !second.isOpen());
     }
 
     @Test
@@ -198,7 +204,7 @@ class PublishingSideTest {
 
     @Test
     void a_full_window_ends_a_publish_after_the_timeout() throws Exception {
-        var narrow = new PublishingSide(side.topology(), Duration.ofMillis(100), 1, () -> status, endedByAMessage::add);
+        var narrow = side(side.topology(), new Limits(Duration.ofMillis(100), 1));
         narrow.mend(rabbit.connection());
         rabbit.channels().getLast().close(); // so the first publish waits for a pass
 
@@ -226,12 +232,11 @@ class PublishingSideTest {
         provokeNack();
         rabbit.network().freeze();
         var open = publish();
-        long before = System.nanoTime();
 
         side.mend(rabbit.operator().getConnection()); // the frozen connection could not open the next channel
 
         assertThat(open).isNotDone();
-        assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(Duration.ofMillis(250));
+        assertThat(expiredWaits).containsExactly(Duration.ofMillis(250));
     }
 
     @Test
@@ -245,6 +250,15 @@ class PublishingSideTest {
         retired.retire(successor);
 
         assertThat(toMissingExchange.settled().get()).isInstanceOf(Unknown.class);
+    }
+
+    private PublishingSide side(DeclaredTopology topology, Limits limits) {
+        var time = new ManualTime(now, (permits, count, atMost) -> {
+            boolean acquired = Environment.system().tryAcquire(permits, count, atMost);
+            if (!acquired) expiredWaits.add(atMost);
+            return acquired;
+        });
+        return new PublishingSide(topology, limits, () -> status, endedByAMessage::add, time);
     }
 
     private void provokeNack() throws Exception {
