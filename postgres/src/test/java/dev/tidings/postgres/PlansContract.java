@@ -70,70 +70,45 @@ interface PlansContract {
         for (var statement : statements.entrySet()) {
             statement.getValue().run(); // the first run also sets the positions of later searches
             long read = pages.of(statement.getValue());
-            tests.add(DynamicTest.dynamicTest(
-                    "%s, %s: %d pages".formatted(statement.getKey(), tables, read),
-                    () -> assertThat(read)
-                            .as("pages read to %s, %s", statement.getKey(), tables)
-                            .isLessThan(FEW_PAGES)));
+            tests.add(readsFewerPages(statement.getKey() + ", " + tables, read, FEW_PAGES));
         }
         return tests.stream();
     }
 
-    @Test
-    default void a_claim_reads_few_pages_of_due_rows() throws Exception {
+    /** The cases share their tables, because filling them takes most of the time. */
+    @TestFactory
+    default Stream<DynamicTest> statements_read_only_the_rows_that_they_need() throws Exception {
         var tables = GrownTables.small(pool(), "held");
         var statements = new Statements(pool(), "held").claimingAbove(GrownTables.LAST_ID);
-        for (int time = 0; time < 12; time++) statements.claimNew();
-        tables.grow();
-        tables.freeHeldRows();
-
-        long read = new PageCount(pool(), "held")
-                .of(() -> assertThat(statements.claimNew())
-                        .filteredOn(OutboxRecord::held)
-                        .hasSize(10));
-
-        assertThat(read).isLessThan(FEW_PAGES);
-    }
-
-    @Test
-    default void a_retry_of_recent_failures_reads_only_those() throws Exception {
-        var tables = GrownTables.small(pool(), "held");
-        var statements = new Statements(pool(), "held");
+        for (int time = 0; time < 12; time++) {
+            statements.attention();
+            statements.backlogs();
+            statements.claimNew();
+        }
         for (int time = 0; time < 12; time++) statements.failAndHurry();
         tables.grow();
+        var pages = new PageCount(pool(), "held");
 
-        long read = new PageCount(pool(), "held")
-                .of(() -> assertThat(statements.failAndHurry()).isEqualTo(1));
+        long attention =
+                pages.of(() -> assertThat(statements.attention().isNone()).isFalse());
+        long backlogs = pages.of(() -> assertThat(statements.backlogs()).isNotEmpty());
+        long retry = pages.of(() -> assertThat(statements.failAndHurry()).isEqualTo(1));
+        tables.freeHeldRows();
+        long claim = pages.of(() ->
+                assertThat(statements.claimNew()).filteredOn(OutboxRecord::held).hasSize(10));
 
-        assertThat(read).isLessThan(FEW_PAGES);
+        // Each counted row may be on a page of its own. Attention counts at two places, backlogs at five.
+        return Stream.of(
+                readsFewerPages("count rows that need attention", attention, 2 * Attention.BOUND + FEW_PAGES),
+                readsFewerPages("count backlogs", backlogs, 5 * Backlog.BOUND + FEW_PAGES),
+                readsFewerPages("retry recent failures", retry, FEW_PAGES),
+                readsFewerPages("claim ten of many due rows", claim, FEW_PAGES));
     }
 
-    /** Each counted row may be on a page of its own. */
-    @Test
-    default void attention_reads_only_the_rows_that_it_counts() throws Exception {
-        var tables = GrownTables.small(pool(), "held");
-        var statements = new Statements(pool(), "held");
-        for (int time = 0; time < 12; time++) statements.attention();
-        tables.grow();
-
-        long read = new PageCount(pool(), "held")
-                .of(() -> assertThat(statements.attention().isNone()).isFalse());
-
-        assertThat(read).isLessThan(2 * Attention.BOUND + FEW_PAGES);
-    }
-
-    /** Each counted row may be on a page of its own, at each of five places. */
-    @Test
-    default void backlogs_read_only_the_rows_that_they_count() throws Exception {
-        var tables = GrownTables.small(pool(), "held");
-        var statements = new Statements(pool(), "held");
-        for (int time = 0; time < 12; time++) statements.backlogs();
-        tables.grow();
-
-        long read = new PageCount(pool(), "held")
-                .of(() -> assertThat(statements.backlogs()).isNotEmpty());
-
-        assertThat(read).isLessThan(5 * Backlog.BOUND + FEW_PAGES);
+    private static DynamicTest readsFewerPages(String work, long read, int limit) {
+        return DynamicTest.dynamicTest(
+                "%s: %d pages".formatted(work, read),
+                () -> assertThat(read).as("pages read to %s", work).isLessThan(limit));
     }
 
     @Test

@@ -78,8 +78,10 @@ class LaneCursorTest {
         OutboxRecords.Claim claim(OutboxRecords.Position position, int limit) {
             var found = new TreeMap<Long, OutboxRecord>();
             for (var id : position.ids()) if (visible.contains(id)) found.put(id, row(id));
-            for (var id : visible)
-                if (id > position.sweep().after() && id <= position.sweep().to()) found.put(id, row(id));
+            for (var id : visible.tailSet(position.sweep().after(), false)) {
+                if (id > position.sweep().to()) break;
+                found.put(id, row(id));
+            }
             int fresh = 0;
             for (var id : visible.tailSet(position.after(), false)) {
                 if (fresh++ == limit) break;
@@ -87,6 +89,12 @@ class LaneCursorTest {
             }
             long xmin = open.stream().mapToLong(Writer::xid).min().orElse(nextXid);
             return new OutboxRecords.Claim(xmin, nextXid, true, List.copyOf(found.values()));
+        }
+
+        Set<Long> committedExcept(List<Long> claimed) {
+            var rest = new HashSet<>(committed);
+            claimed.forEach(rest::remove);
+            return rest;
         }
 
         private static OutboxRecord row(long id) {
@@ -112,10 +120,8 @@ class LaneCursorTest {
             while (!lane.open.isEmpty()) lane.end();
             for (int last = 0; last < 200; last++) claim(lane, cursor, claimed, now += 300_000_000, 10, 10);
 
-            assertThat(Set.copyOf(claimed))
-                    .as("seed " + seed)
-                    .hasSize(claimed.size())
-                    .matches(all -> all.containsAll(lane.committed)); // a list would be searched for each row
+            assertThat(Set.copyOf(claimed)).as("seed " + seed).hasSameSizeAs(claimed);
+            assertThat(lane.committedExcept(claimed)).as("seed " + seed).isEmpty();
             assertThat(cursor.expectsMore()).as("seed " + seed).isFalse();
         }
     }
@@ -138,7 +144,7 @@ class LaneCursorTest {
             for (int last = 0; last < 2_000 && claimed.size() < lane.committed.size(); last++)
                 claim(lane, cursor, claimed, now += 200_000_000, 500, 0);
 
-            assertThat(claimed).as("seed " + seed).containsAll(lane.committed);
+            assertThat(lane.committedExcept(claimed)).as("seed " + seed).isEmpty();
             var latestAssigned = 0;
             for (var id : claimed) {
                 if (lane.committedAt.getOrDefault(id, 0) <= latestAssigned)

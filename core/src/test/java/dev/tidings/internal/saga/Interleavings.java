@@ -2,6 +2,7 @@ package dev.tidings.internal.saga;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
 import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.internal.saga.Situation.Budget;
@@ -15,12 +16,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class Interleavings {
     private final @Nullable String full;
     private final SagaBug bug;
     private final Map<Digest, Paths> seen = new HashMap<>();
-    private final List<String> way = new ArrayList<>();
+    private final List<Action> way = new ArrayList<>();
     private long transitions;
 
     /**
@@ -86,8 +87,9 @@ final class Interleavings {
 
         private static final long serialVersionUID = 1;
 
-        ViolationException(String what, List<String> way) {
-            super(what + " after " + way.size() + " steps: " + String.join("; ", way));
+        private ViolationException(String what, List<Action> way) {
+            super(what + " after " + way.size() + " steps: "
+                    + way.stream().map(Action::toString).collect(joining("; ")));
         }
     }
 
@@ -101,14 +103,14 @@ final class Interleavings {
         var at = begun(budget);
         way.clear();
         for (int steps = 0; ; steps++) {
-            var nexts = new ArrayList<>(actions(at).entrySet());
-            if (nexts.isEmpty()) {
+            var actions = actions(at);
+            if (actions.isEmpty()) {
                 requireAnEnd(at);
                 return steps;
             }
-            var next = nexts.get(random.nextInt(nexts.size()));
-            way.add(next.getKey());
-            at = next.getValue().get();
+            var action = actions.get(random.nextInt(actions.size()));
+            way.add(action);
+            at = action.next().get();
         }
     }
 
@@ -131,10 +133,10 @@ final class Interleavings {
         if (actions.isEmpty()) requireAnEnd(at);
         var count = actions.isEmpty() ? BigInteger.ONE : BigInteger.ZERO;
         int longest = 0;
-        for (var action : actions.entrySet()) {
-            way.add(action.getKey());
+        for (var action : actions) {
+            way.add(action);
             transitions++;
-            var rest = from(action.getValue().get());
+            var rest = from(action.next().get());
             way.removeLast();
             count = count.add(rest.count());
             longest = Math.max(longest, rest.longest() + 1);
@@ -144,35 +146,46 @@ final class Interleavings {
         return paths;
     }
 
-    private interface Next {
-        Situation get();
+    /** A possible next step. Only a violation needs its text. */
+    private record Action(String verb, Object object, Supplier<Situation> next) {
+
+        Action(String verb, Supplier<Situation> next) {
+            this(verb, "", next);
+        }
+
+        @Override
+        public String toString() {
+            return (verb + " " + object).strip();
+        }
     }
 
-    private Map<String, Next> actions(Situation at) {
-        var actions = new LinkedHashMap<String, Next>();
+    private List<Action> actions(Situation at) {
+        var actions = new ArrayList<Action>();
         var left = at.left();
         for (var mail : new LinkedHashSet<>(at.onTheWay())) {
-            actions.put("come " + mail, () -> come(at.without(mail), mail));
+            actions.add(new Action("come", mail, () -> come(at.without(mail), mail)));
             if (left.isDuplicated() && !(mail instanceof Mail.Deadline))
-                actions.put("come twice " + mail, () -> come(at.with(left.duplicated()), mail));
+                actions.add(new Action("come twice", mail, () -> come(at.with(left.duplicated()), mail)));
             if (left.losses() > 0)
-                actions.put("lose " + mail, () -> at.without(mail).with(left.lost()));
+                actions.add(new Action("lose", mail, () -> at.without(mail).with(left.lost())));
             if (bug.readsWithoutLock() && at.stale() == null && !(mail instanceof Mail.ToParticipant))
-                actions.put("read for " + mail, () -> at.without(mail).with(new Situation.Stale(at.saga(), mail)));
+                actions.add(new Action(
+                        "read for", mail, () -> at.without(mail).with(new Situation.Stale(at.saga(), mail))));
         }
-        if (at.stale() != null) actions.put("write what was read before", () -> writeStale(at));
+        if (at.stale() != null) actions.add(new Action("write what was read before", () -> writeStale(at)));
         if (at.saga().status().hasEnded()) return actions;
         for (var step : at.saga().steps().values())
             if (step instanceof Active active && active.waiting().until() != null && !isReminded(at, active))
-                actions.put("time of " + step.name(), () -> wake(at, step.name()));
+                actions.add(new Action("time of", step.name(), () -> wake(at, step.name())));
         if (at.saga().deadline() != null && at.onTheWay().stream().noneMatch(Mail.Deadline.class::isInstance))
-            actions.put("deadline", () -> wake(at, ""));
+            actions.add(new Action("deadline", () -> wake(at, "")));
         if (left.cancels() > 0)
-            actions.put("cancel", () -> decide(at.with(left.cancelled()), new SagaEvent.Cancelled("by test")));
+            actions.add(
+                    new Action("cancel", () -> decide(at.with(left.cancelled()), new SagaEvent.Cancelled("by test"))));
         if (left.sentAgain() > 0)
-            actions.put("send again", () -> decide(at.with(left.again()), new SagaEvent.SentAgain()));
+            actions.add(new Action("send again", () -> decide(at.with(left.again()), new SagaEvent.SentAgain())));
         if (left.resumes() > 0 && at.saga().status() == SagaStatus.STUCK)
-            actions.put("resume", () -> decide(at.with(left.resumed()), new SagaEvent.Resumed()));
+            actions.add(new Action("resume", () -> decide(at.with(left.resumed()), new SagaEvent.Resumed())));
         return actions;
     }
 
@@ -195,9 +208,8 @@ final class Interleavings {
         var step = at.saga().steps().get(sent.step());
         boolean wanted = step instanceof Active active && active.command().equals(sent);
         var after = decide(at, cause);
-        require(
-                wanted || after.saga().equals(Instances.still(at.saga())),
-                cause + " comes late, and changes something");
+        if (!wanted && !after.saga().equals(Instances.still(at.saga())))
+            throw new ViolationException(cause + " comes late, and changes something", way);
         return after;
     }
 
