@@ -232,6 +232,9 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <argLine>@{jacoco.argLine} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED ${tests.compiler} ${tests.jvm}</argLine>
             <forkCount>${tests.forks}</forkCount>
+            <systemPropertyVariables>
+              <tidings.postgresql.programs>${maven.multiModuleProjectDirectory}/target/postgresql</tidings.postgresql.programs>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- JUnit's own bound cannot end a test that ignores its interrupt. -->
             <forkedProcessTimeoutInSeconds>2700</forkedProcessTimeoutInSeconds>

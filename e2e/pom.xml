@@ -13,6 +13,8 @@
 
   <properties>
     <tests.forks>3</tests.forks>
+    <!-- Starts the longest tests early: those in the package faults, and ShopOnRabbitTest. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

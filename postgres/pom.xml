@@ -75,8 +75,10 @@
   </dependencies>
 
   <properties>
-    <!-- For the testkit's simulation. -->
     <tests.forks>3</tests.forks>
+    <!-- Starts the longest tests early: CrashMatrixTest and DebianPlansTest. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+    <!-- For the testkit's simulation. -->
     <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</tests.jvm>
   </properties>
 

@@ -11,6 +11,10 @@
   <name>Tidings: RabbitMQ</name>
   <description>The broker port on AMQP 0-9-1: RabbitMQ, and the embedded broker</description>
 
+  <properties>
+    <tests.forks>2</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>

@@ -12,7 +12,7 @@
   <description>Auto-configuration for Spring Boot: properties, @Subscribe methods, the publisher, HTTP correlation, health</description>
 
   <properties>
-    <tests.forks>2</tests.forks>
+    <tests.forks>3</tests.forks>
   </properties>
 
   <dependencyManagement>

@@ -51,8 +51,8 @@
          lock that two simulations would share. -->
     <tests.compiler/>
     <tests.forks>2</tests.forks>
-    <!-- SimulationTest takes as long as all others together. This order starts it early. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <!-- AllSchedulesTest takes as long as all others together. This order starts it first. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
     <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:+UseParallelGC
       -Dorg.slf4j.simpleLogger.defaultLogLevel=off</tests.jvm>
   </properties>

@@ -3,6 +3,7 @@ package dev.tidings.cli;
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.postgres.Migrations;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,15 +14,14 @@ import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A broker and a database for all tests, on free ports. Each test uses its own schemas and queues. */
 public final class Parts implements AutoCloseable {
-
-    /** The programs of PostgreSQL, unpacked once for all tests. */
-    public static final Path PROGRAMS = Path.of("target", "postgres").toAbsolutePath();
 
     private final EmbeddedBroker broker;
     private final EmbeddedDatabase database;
@@ -30,7 +30,7 @@ public final class Parts implements AutoCloseable {
     private Parts(Path directory) {
         this.broker = EmbeddedBroker.at(directory.resolve("broker")).port(0).start();
         this.database = EmbeddedDatabase.at(directory.resolve("database"))
-                .programs(PROGRAMS)
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
     }
@@ -112,14 +112,17 @@ public final class Parts implements AutoCloseable {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(Parts.class, key -> {
-                try {
-                    Files.createDirectories(Path.of("target"));
-                    return new Parts(Files.createTempDirectory(Path.of("target").toAbsolutePath(), "parts-"));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
+            // With several JVMs, Surefire closes the root context's store after each class.
+            return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.GLOBAL)
+                    .computeIfAbsent(Parts.class, key -> {
+                        try {
+                            Files.createDirectories(Path.of("target"));
+                            return new Parts(
+                                    Files.createTempDirectory(Path.of("target").toAbsolutePath(), "parts-"));
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    });
         }
     }
 }

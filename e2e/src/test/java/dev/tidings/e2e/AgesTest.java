@@ -24,6 +24,7 @@ import dev.tidings.spi.monitoring.QueueSample.Certainty;
 import dev.tidings.spi.monitoring.Sample;
 import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.spi.store.Backlog.Place;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitCluster;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.net.URI;
@@ -154,7 +155,7 @@ class AgesTest {
     @BeforeEach
     void startDatabase() {
         database = EmbeddedDatabase.at(directory)
-                .programs(Path.of("target", "postgresql"))
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
         parts.add(database);

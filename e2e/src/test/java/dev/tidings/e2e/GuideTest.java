@@ -19,6 +19,7 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.Broker;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -70,7 +71,7 @@ class GuideTest {
     @BeforeAll
     static void startDatabase(@TempDir Path directory) throws SQLException {
         database = EmbeddedDatabase.at(directory)
-                .programs(Path.of("target", "postgresql"))
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
         dataSource.setUrl(database.jdbcUrl());

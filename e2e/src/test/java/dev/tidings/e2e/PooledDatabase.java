@@ -3,6 +3,7 @@ package dev.tidings.e2e;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -13,15 +14,16 @@ import javax.sql.DataSource;
 /** A PostgreSQL server with a table of mails and a connection pool. It can restart on the same port. */
 final class PooledDatabase implements AutoCloseable {
 
-    private static final Path PROGRAMS = Path.of("target", "postgresql");
-
     private final Path directory;
     private final HikariDataSource pool;
     private EmbeddedDatabase server;
 
     PooledDatabase(Path directory) throws SQLException {
         this.directory = directory;
-        server = EmbeddedDatabase.at(directory).programs(PROGRAMS).port(0).start();
+        server = EmbeddedDatabase.at(directory)
+                .programs(SharedPrograms.POSTGRESQL)
+                .port(0)
+                .start();
         try (var connection = DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password());
                 var statement = connection.createStatement()) {
             statement.execute("create table mail (mail text not null)");
@@ -50,7 +52,7 @@ final class PooledDatabase implements AutoCloseable {
 
     void start() {
         server = EmbeddedDatabase.at(directory)
-                .programs(PROGRAMS)
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(server.port())
                 .start();
     }

@@ -14,6 +14,7 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spring.Subscribe;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -46,7 +47,7 @@ class ReadmeExampleTest {
         try (var embedded =
                         EmbeddedBroker.at(directory.resolve("broker")).port(0).start();
                 var database = EmbeddedDatabase.at(directory.resolve("database"))
-                        .programs(Path.of("target", "postgresql"))
+                        .programs(SharedPrograms.POSTGRESQL)
                         .port(0)
                         .start()) {
             var dataSource = new PGSimpleDataSource();

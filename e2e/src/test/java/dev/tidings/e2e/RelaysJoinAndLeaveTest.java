@@ -14,6 +14,7 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -53,7 +54,7 @@ class RelaysJoinAndLeaveTest {
     void order_per_subject_holds_and_nothing_is_lost() throws Exception {
         var node = RabbitNode.shared();
         try (var database = EmbeddedDatabase.at(directory)
-                        .programs(Path.of("target", "postgresql"))
+                        .programs(SharedPrograms.POSTGRESQL)
                         .port(0)
                         .start();
                 var pool = pool(database)) {

@@ -3,6 +3,7 @@ package dev.tidings.e2e;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class ShopOnRabbit implements AutoCloseable {
         rabbit = RabbitNode.start();
         directory = Files.createTempDirectory("shop-on-rabbit");
         database = EmbeddedDatabase.at(directory)
-                .programs(Path.of("target", "postgres").toAbsolutePath())
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
         smtp = new GreenMail(new ServerSetup(FreePort.take(), "127.0.0.1", ServerSetup.PROTOCOL_SMTP));

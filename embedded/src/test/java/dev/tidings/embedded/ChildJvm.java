@@ -19,8 +19,14 @@ final class ChildJvm implements AutoCloseable {
 
     static ChildJvm running(Class<?> main, Path... arguments) throws IOException {
         var java = ProcessHandle.current().info().command().orElseThrow();
-        var command =
-                new ProcessBuilder(java, "-Xmx512m", "-cp", System.getProperty("java.class.path"), main.getName());
+        var command = new ProcessBuilder(
+                java,
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName());
         for (var argument : arguments) command.command().add(argument.toString());
         return new ChildJvm(command.redirectError(Redirect.INHERIT).start());
     }

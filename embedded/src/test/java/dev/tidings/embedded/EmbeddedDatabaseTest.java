@@ -23,8 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EmbeddedDatabaseTest {
 
-    /** Shared by all tests, so the programs are unpacked only once. */
-    private static final Path programs = Path.of("target", "programs");
+    /** The same as the testkit's {@code SharedPrograms}. This module does not use the testkit. */
+    private static final Path programs =
+            Path.of(System.getProperty("tidings.postgresql.programs", "target/postgresql"));
 
     @TempDir
     Path directory;

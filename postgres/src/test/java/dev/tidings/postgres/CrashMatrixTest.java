@@ -15,6 +15,7 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.testkit.crash.CrashMatrix;
 import dev.tidings.testkit.crash.CrashSchedule;
 import dev.tidings.testkit.crash.TidingsTest;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -50,7 +51,7 @@ class CrashMatrixTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws SQLException {
         server = EmbeddedDatabase.at(directory)
-                .programs(Path.of("target", "postgresql"))
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
         pool.setJdbcUrl(server.jdbcUrl());

@@ -10,6 +10,7 @@ import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** H16, H24: the database restarts. */
 class DatabaseRestartTest {
 
-    private static final Path PROGRAMS = Path.of("target", "postgresql");
     private static final String QUEUE = "moves.queue";
 
     @TempDir
@@ -30,7 +30,7 @@ class DatabaseRestartTest {
     @Test
     void h16_h24_messages_during_a_database_restart_take_effect_once() throws Exception {
         var server = EmbeddedDatabase.at(directory)
-                .programs(PROGRAMS)
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(FreePort.take())
                 .start();
         var broker = InMemoryBroker.create();
@@ -78,7 +78,7 @@ class DatabaseRestartTest {
                     for (int direct = 0; direct < 20; direct++)
                         tidings.publisher().publish(new Moved("table", 10_000 + direct)); // arrive during the outage
                     server = EmbeddedDatabase.at(directory)
-                            .programs(PROGRAMS)
+                            .programs(SharedPrograms.POSTGRESQL)
                             .port(server.port())
                             .start();
                 }

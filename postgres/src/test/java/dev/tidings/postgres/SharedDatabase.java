@@ -2,11 +2,11 @@ package dev.tidings.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.internal.process.Watchdog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.apache.commons.io.FileUtils;
 
 /** The server for all tests of this module. It ends with the JVM. */
@@ -34,7 +34,7 @@ final class SharedDatabase {
         try {
             var directory = Files.createTempDirectory("tidings-postgres");
             var server = EmbeddedDatabase.at(directory)
-                    .programs(Path.of("target", "postgresql"))
+                    .programs(SharedPrograms.POSTGRESQL)
                     .port(0)
                     .start();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {

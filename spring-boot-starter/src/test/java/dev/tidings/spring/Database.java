@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.internal.process.Watchdog;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.io.IOException;
@@ -34,7 +35,6 @@ import org.springframework.util.FileSystemUtils;
  */
 final class Database implements BeforeAllCallback, BeforeEachCallback {
 
-    private static final Path PROGRAMS = Path.of("target", "postgresql");
     private static final Path DIRECTORY = temporaryDirectory();
     private static final int PORT = FreePort.take();
 
@@ -101,7 +101,7 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
     private void inSingleUserMode(String sql) throws Exception {
         var words = new ArrayList<String>();
         if ("root".equals(System.getProperty("user.name"))) words.addAll(List.of("unshare", "-U"));
-        try (var programs = Files.list(PROGRAMS)) {
+        try (var programs = Files.list(SharedPrograms.POSTGRESQL)) {
             words.add(programs.findFirst()
                     .orElseThrow()
                     .resolve("bin/postgres")
@@ -127,8 +127,10 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
     }
 
     private static EmbeddedDatabase startServer() {
-        var started =
-                EmbeddedDatabase.at(DIRECTORY).programs(PROGRAMS).port(PORT).start();
+        var started = EmbeddedDatabase.at(DIRECTORY)
+                .programs(SharedPrograms.POSTGRESQL)
+                .port(PORT)
+                .start();
         Watchdog.overPostgres(DIRECTORY.resolve("data"));
         return started;
     }

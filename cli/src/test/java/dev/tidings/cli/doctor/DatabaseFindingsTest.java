@@ -6,6 +6,7 @@ import dev.tidings.cli.Parts;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -231,7 +232,10 @@ class DatabaseFindingsTest {
     }
 
     private static EmbeddedDatabase start(Path directory) {
-        return EmbeddedDatabase.at(directory).programs(Parts.PROGRAMS).port(0).start();
+        return EmbeddedDatabase.at(directory)
+                .programs(SharedPrograms.POSTGRESQL)
+                .port(0)
+                .start();
     }
 
     private static void relay(Parts parts, String schema, int lanes) throws SQLException {

@@ -15,6 +15,7 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.torture.process.KillableProcess;
 import java.nio.file.Files;
@@ -104,7 +105,7 @@ class FrozenProjectionTest {
     @Test
     void a_frozen_instance_commits_nothing_after_it_wakes(@TempDir Path directory) throws Exception {
         try (var server = EmbeddedDatabase.at(directory.resolve("data"))
-                .programs(Path.of("target", "postgresql"))
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start()) {
             var url = server.jdbcUrl() + "?user=" + server.user() + "&password=" + server.password();

@@ -14,6 +14,7 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import dev.tidings.torture.process.KillableProcess;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class StepWorld implements AutoCloseable {
     private StepWorld(Path directory) throws SQLException {
         this.directory = directory;
         database = EmbeddedDatabase.at(directory.resolve("data"))
-                .programs(Path.of("target", "postgresql"))
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
         pool = StepWorker.pool(database.jdbcUrl(), database.user(), database.password());

@@ -7,6 +7,7 @@ import dev.tidings.Tidings;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,7 @@ public abstract class WelcomePageTest {
     protected void start(@TempDir Path directory) {
         broker = EmbeddedBroker.at(directory.resolve("broker")).port(0).start();
         database = EmbeddedDatabase.at(directory.resolve("database"))
-                .programs(Path.of("target", "postgresql"))
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
     }

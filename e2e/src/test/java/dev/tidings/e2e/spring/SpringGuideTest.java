@@ -15,6 +15,7 @@ import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.Subscribe;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -49,7 +50,7 @@ class SpringGuideTest {
     @Test
     void a_request_publishes_an_event_that_a_method_handles(@TempDir Path directory) throws Exception {
         try (var database = EmbeddedDatabase.at(directory)
-                        .programs(Path.of("target", "postgresql"))
+                        .programs(SharedPrograms.POSTGRESQL)
                         .port(0)
                         .start();
                 var application = start(database)) {

@@ -3,6 +3,7 @@ package dev.tidings.shop.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -17,12 +18,12 @@ class DemoOnRealPartsTest {
     void the_demo_runs_twice_on_real_parts(@TempDir Path directory) throws Exception {
         try (var rabbit = RabbitNode.start();
                 var database = EmbeddedDatabase.at(directory.resolve("database"))
-                        .programs(World.programs())
+                        .programs(SharedPrograms.POSTGRESQL)
                         .port(0)
                         .start()) {
             var access = new DatabaseAccess(database.jdbcUrl(), database.user(), database.password());
             var free = World.settings(directory);
-            var settings = new DemoSettings(directory, World.programs(), free.ports(), rabbit.uri(), access);
+            var settings = new DemoSettings(directory, SharedPrograms.POSTGRESQL, free.ports(), rabbit.uri(), access);
             for (int run = 0; run < 2; run++) {
                 try (var demo = new Demo(settings)) {
                     demo.start(part -> {});

@@ -7,6 +7,7 @@ import dev.tidings.cli.explain.ExplainCommand;
 import dev.tidings.cli.unhandled.DeadLetterCommand;
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.shop.email.FickleMailServer;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -56,7 +57,7 @@ class ObservedShopTest {
         broker = EmbeddedBroker.at(directory.resolve("broker")).port(0).start();
         traces = TraceReceiver.start();
         var free = World.settings(directory);
-        demo = new Demo(new DemoSettings(directory, World.programs(), free.ports(), broker.uri(), null));
+        demo = new Demo(new DemoSettings(directory, SharedPrograms.POSTGRESQL, free.ports(), broker.uri(), null));
         System.setProperty(ENDPOINT, traces.endpoint());
         try {
             demo.start(part -> {});

@@ -10,6 +10,7 @@ import dev.tidings.shop.email.EmailService;
 import dev.tidings.shop.service.ServiceStartException;
 import dev.tidings.shop.service.ShopService;
 import dev.tidings.shop.user.UserService;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.net.URI;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ class ServiceAloneTest {
 
     static EmbeddedDatabase database(Path directory) {
         return EmbeddedDatabase.at(directory.resolve("database"))
-                .programs(World.programs())
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
     }

@@ -15,6 +15,7 @@ import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.shop.email.FickleMailServer;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.PrintWriter;
@@ -106,7 +107,8 @@ class WhoBreaksTest {
                         .plugins("rabbitmq_management")
                         .config("management.tcp.ip = 127.0.0.1", "management.tcp.port = " + management)
                         .start();
-                var demo = new Demo(new DemoSettings(directory, World.programs(), free.ports(), rabbit.uri(), null))) {
+                var demo = new Demo(
+                        new DemoSettings(directory, SharedPrograms.POSTGRESQL, free.ports(), rabbit.uri(), null))) {
             demo.start(part -> {});
             int smtp = demo.mailbox().port();
             demo.mailbox().close();

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.BuiltinExchangeType;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -16,6 +17,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import tools.jackson.databind.JsonNode;
@@ -59,12 +62,7 @@ public final class World implements AutoCloseable {
     /** Returns settings with embedded parts in this directory, on free ports. */
     public static DemoSettings settings(Path directory) {
         var ports = Ports.each(part -> FreePort.take());
-        return new DemoSettings(directory, programs(), ports, null, null);
-    }
-
-    /** Returns the directory for PostgreSQL's programs, which all tests share. */
-    public static Path programs() {
-        return Path.of("target", "postgres").toAbsolutePath();
+        return new DemoSettings(directory, SharedPrograms.POSTGRESQL, ports, null, null);
     }
 
     Demo demo() {
@@ -167,13 +165,15 @@ public final class World implements AutoCloseable {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(World.class, key -> {
-                try {
-                    return start();
-                } catch (IOException e) {
-                    throw new IllegalStateException(e);
-                }
-            });
+            // With several JVMs, Surefire closes the root context's store after each class.
+            return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.GLOBAL)
+                    .computeIfAbsent(World.class, key -> {
+                        try {
+                            return start();
+                        } catch (IOException e) {
+                            throw new IllegalStateException(e);
+                        }
+                    });
         }
     }
 }

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.shop.demo.World;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class EmailSentRefusedTest {
     @Test
     void a_refused_event_is_published_later_without_second_mail(@TempDir Path directory) throws Exception {
         try (var database = EmbeddedDatabase.at(directory)
-                        .programs(World.programs())
+                        .programs(SharedPrograms.POSTGRESQL)
                         .port(0)
                         .start();
                 var server = FickleMailServer.answering("250 ok");

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.shop.demo.World;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -31,7 +31,7 @@ class MailRefusedTest {
     @Test
     void rejected_mails_are_parked_and_deferred_mails_are_retried(@TempDir Path directory) throws Exception {
         try (var database = EmbeddedDatabase.at(directory.resolve("database"))
-                        .programs(World.programs())
+                        .programs(SharedPrograms.POSTGRESQL)
                         .port(0)
                         .start();
                 var broker =

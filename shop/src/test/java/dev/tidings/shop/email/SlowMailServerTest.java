@@ -7,7 +7,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.shop.demo.World;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class SlowMailServerTest {
     void no_transaction_stays_open_while_a_mail_is_sent(@TempDir Path directory) throws Exception {
         var factory = new ConnectionFactory();
         try (var database = EmbeddedDatabase.at(directory.resolve("database"))
-                        .programs(World.programs())
+                        .programs(SharedPrograms.POSTGRESQL)
                         .port(0)
                         .start();
                 var broker =

@@ -11,10 +11,10 @@ import dev.tidings.Transaction;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.shop.demo.World;
 import dev.tidings.testkit.crash.CrashMatrix;
 import dev.tidings.testkit.crash.CrashSchedule;
 import dev.tidings.testkit.crash.TidingsTest;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import jakarta.mail.MessagingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -138,7 +138,7 @@ class WelcomeCrashTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         server = EmbeddedDatabase.at(directory)
-                .programs(World.programs())
+                .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
                 .start();
         dataSource.setJdbcUrl(server.jdbcUrl());

@@ -10,24 +10,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
 
-    private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 100_000);
-
     /**
      * The rarest bug shows in one of 2,000 schedules. Schedules differ between JVMs, because each JVM orders immutable
      * sets and maps differently.
      */
     private static final int PATIENCE = 50_000;
-
-    @Test
-    void each_event_takes_effect_once_despite_mishaps() {
-        var summary = Simulate.run(1, SCHEDULES);
-
-        System.out.println(summary);
-        assertThat(summary.violations()).isEmpty();
-        assertThat(summary.schedules()).isEqualTo(SCHEDULES);
-        assertThat(summary.medianSteps()).isGreaterThan(30);
-        assertThat(summary.medianCrashes()).isPositive();
-    }
 
     @Test
     void a_seed_determines_the_schedule() {

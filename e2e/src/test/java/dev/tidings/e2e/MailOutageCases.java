@@ -18,17 +18,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The mail server is down while users register. Use {@code -Dtidings.outage.seconds=120} and
  * {@code -Dtidings.outage.users=5000} for a long run.
  */
-@Tag("rabbitmq")
-@ExtendWith(ShopOnRabbit.Extension.class)
-class MailOutageTest {
+abstract class MailOutageCases {
 
     private static final int SECONDS = Integer.getInteger("tidings.outage.seconds", 12);
     private static final int USERS = Integer.getInteger("tidings.outage.users", 200);

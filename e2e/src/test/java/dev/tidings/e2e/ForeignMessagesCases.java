@@ -23,15 +23,11 @@ import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Plain AMQP clients exchange messages with the shop, both valid and invalid ones (H7). */
-@Tag("rabbitmq")
-@ExtendWith(ShopOnRabbit.Extension.class)
-class ForeignMessagesTest {
+abstract class ForeignMessagesCases {
 
     private static final String QUEUE = "email.user.created.queue";
 

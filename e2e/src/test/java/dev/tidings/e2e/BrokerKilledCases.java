@@ -15,14 +15,10 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Kills RabbitMQ while users register, and restarts it. */
-@Tag("rabbitmq")
-@ExtendWith(ShopOnRabbit.Extension.class)
-class BrokerKilledTest {
+abstract class BrokerKilledCases {
 
     private static final int USERS = 1_000;
     private static final int CLIENTS = 16;

@@ -1,0 +1,20 @@
+package dev.tidings.e2e;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** All cases on the shop's processes. They form one class, so that Surefire gives them to one JVM with one shop. */
+@Tag("rabbitmq")
+@ExtendWith(ShopOnRabbit.Extension.class)
+class ShopOnRabbitTest {
+
+    @Nested
+    class BrokerKilled extends BrokerKilledCases {}
+
+    @Nested
+    class ForeignMessages extends ForeignMessagesCases {}
+
+    @Nested
+    class MailOutage extends MailOutageCases {}
+}
