@@ -112,7 +112,7 @@ public final class Parts implements AutoCloseable {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            // With several JVMs, Surefire closes the root context's store after each class.
+            // With several JVMs, Surefire would close the root context's store after each class.
             return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.GLOBAL)
                     .computeIfAbsent(Parts.class, key -> {
                         try {

@@ -1,18 +1,15 @@
 package dev.tidings.cli.access;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
-/** The connections of one command to the database. They stay open until {@link #close()}, because a login is slow. */
+/** The access of one command to the database: address, credentials and a session. */
 public final class DatabaseAccess implements AutoCloseable {
 
     private static final int CONNECT_SECONDS = 5;
@@ -28,15 +25,10 @@ public final class DatabaseAccess implements AutoCloseable {
         DRIVER.setLevel(Level.OFF);
     }
 
-    private final PGSimpleDataSource source;
-    private final HikariDataSource pool = new HikariDataSource();
+    private final KeptSession source;
 
-    private DatabaseAccess(PGSimpleDataSource source) {
+    private DatabaseAccess(KeptSession source) {
         this.source = source;
-        pool.setDataSource(source);
-        pool.setMinimumIdle(0);
-        pool.setConnectionTimeout(SECONDS.toMillis(source.getLoginTimeout()));
-        pool.setInitializationFailTimeout(-1); // reachable() makes the test connection
     }
 
     /** @param environment must contain a database URL */
@@ -45,7 +37,7 @@ public final class DatabaseAccess implements AutoCloseable {
         // The driver would take them for a part of the host name.
         if (url.split("\\?", 2)[0].contains("@"))
             throw unusable("contains a user", "Use TIDINGS_DATABASE_USER and TIDINGS_DATABASE_PASSWORD instead.");
-        var source = new PGSimpleDataSource();
+        var source = new KeptSession();
         try {
             source.setUrl(url);
         } catch (IllegalArgumentException e) { // its message contains the URL, perhaps with a password
@@ -56,7 +48,6 @@ public final class DatabaseAccess implements AutoCloseable {
         source.setConnectTimeout(CONNECT_SECONDS);
         source.setLoginTimeout(2 * CONNECT_SECONDS);
         source.setSocketTimeout(ANSWER_SECONDS);
-        source.setPrepareThreshold(0); // behind a pooler, the next transaction may get another session
         source.setApplicationName("tidings");
         return new DatabaseAccess(source);
     }
@@ -64,7 +55,7 @@ public final class DatabaseAccess implements AutoCloseable {
     /** Returns a source of connections, after a test connection. */
     public DataSource reachable() throws UnreachableException {
         try (var connection = source.getConnection()) {
-            if (!connection.isClosed()) return pool;
+            if (!connection.isClosed()) return source;
             throw new SQLException("the connection closed at once", "08006");
         } catch (SQLException e) {
             throw new UnreachableException(address(), DatabaseReason.of(e), DatabaseReason.remedy(e));
@@ -83,7 +74,7 @@ public final class DatabaseAccess implements AutoCloseable {
 
     @Override
     public void close() {
-        pool.close();
+        source.close();
     }
 
     private static UnreachableException unusable(String reason, String remedy) {

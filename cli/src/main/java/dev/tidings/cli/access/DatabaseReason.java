@@ -3,7 +3,6 @@ package dev.tidings.cli.access;
 import dev.tidings.TidingsException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
-import java.sql.SQLTransientConnectionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reasons and remedies for failures of the database, in plain words. */
@@ -21,8 +20,6 @@ public final class DatabaseReason {
     public static String of(SQLException failure) {
         return switch (failure.getCause()) {
             case UnknownHostException unknown -> "unknown host";
-            case SQLException behindThePool
-            when failure instanceof SQLTransientConnectionException -> of(behindThePool);
             case null, default ->
                 String.valueOf(failure.getMessage())
                         .lines()

@@ -6,27 +6,49 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.cli.Parts;
 import java.sql.SQLException;
-import java.util.HashSet;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.postgresql.PGConnection;
 
 @ExtendWith(Parts.Extension.class)
 class DatabaseAccessTest {
 
-    private static final int STATEMENTS = 50;
+    private static final String SESSION = "select pg_backend_pid()";
 
     @Test
-    void statements_share_sessions_that_end_with_the_command(Parts parts) throws Exception {
-        var sessions = new HashSet<Long>();
+    void statements_share_a_session_that_ends_with_the_command(Parts parts) throws Exception {
+        long session;
         try (var access = access(parts, parts.database().jdbcUrl())) {
             var database = access.reachable();
-            for (int i = 0; i < STATEMENTS; i++) sessions.add(number(database, "select pg_backend_pid()"));
-        }
+            session = number(database, SESSION);
 
-        assertThat(sessions).hasSizeLessThan(STATEMENTS / 2);
-        for (long pid : sessions)
-            await().until(() -> parts.count("select count(*) from pg_stat_activity where pid = " + pid) == 0);
+            assertThat(number(database, SESSION)).isEqualTo(session);
+        }
+        awaitEnd(parts, session);
+    }
+
+    @Test
+    void a_session_that_the_server_ended_is_replaced(Parts parts) throws Exception {
+        try (var access = access(parts, parts.database().jdbcUrl())) {
+            var database = access.reachable();
+            long session = number(database, SESSION);
+            parts.execute("select pg_terminate_backend(" + session + ")");
+            awaitEnd(parts, session);
+
+            assertThat(number(database, SESSION)).isNotEqualTo(session);
+        }
+    }
+
+    @Test
+    void a_session_in_use_is_not_lent_again(Parts parts) throws Exception {
+        try (var access = access(parts, parts.database().jdbcUrl())) {
+            var database = access.reachable();
+            try (var first = database.getConnection()) {
+                assertThat(number(database, SESSION))
+                        .isNotEqualTo(first.unwrap(PGConnection.class).getBackendPID());
+            }
+        }
     }
 
     @Test
@@ -34,7 +56,7 @@ class DatabaseAccessTest {
         try (var access = access(parts, parts.database().jdbcUrl())) {
             var database = access.reachable();
 
-            for (int i = 0; i < STATEMENTS; i++)
+            for (int i = 0; i < 10; i++)
                 assertThat(number(database, "select count(*) from pg_prepared_statements"))
                         .isZero();
         }
@@ -45,6 +67,7 @@ class DatabaseAccessTest {
         parts.execute("create database vanishing");
         try (var access = access(parts, parts.database().jdbcUrl().replaceFirst("[^/]+$", "vanishing"))) {
             var database = access.reachable();
+            parts.execute("select pg_terminate_backend(" + number(database, SESSION) + ")");
             parts.execute("drop database vanishing");
 
             assertThatThrownBy(database::getConnection).isInstanceOfSatisfying(SQLException.class, failure -> {
@@ -52,6 +75,10 @@ class DatabaseAccessTest {
                 assertThat(DatabaseReason.remedy(failure)).contains("create the database");
             });
         }
+    }
+
+    private static void awaitEnd(Parts parts, long session) {
+        await().until(() -> parts.count("select count(*) from pg_stat_activity where pid = " + session) == 0);
     }
 
     private static DatabaseAccess access(Parts parts, String url) throws UnreachableException {
