@@ -12,7 +12,7 @@
   <description>The patterns and their ports: messages, publishing, subscriptions, the consumer pipeline</description>
 
   <properties>
-    <tests.compiler/>
+    <tests.compiler>-XX:+UseParallelGC</tests.compiler>
     <tests.forks>2</tests.forks>
   </properties>
 

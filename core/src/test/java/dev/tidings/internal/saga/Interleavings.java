@@ -1,6 +1,5 @@
 package dev.tidings.internal.saga;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
@@ -11,10 +10,8 @@ import dev.tidings.internal.saga.StepState.Active;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.SagaStatus;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +36,8 @@ final class Interleavings {
     private final List<String> order;
     private final @Nullable String full;
     private final SagaBug bug;
-    private final Map<Digest, Paths> seen = new HashMap<>();
+    private final Map<Key, Paths> seen = new HashMap<>();
+    private final Map<Object, Integer> parts = new HashMap<>();
     private final List<Action> way = new ArrayList<>();
     private long transitions;
 
@@ -64,22 +62,26 @@ final class Interleavings {
 
     private record Paths(BigInteger count, int longest) {}
 
-    /**
-     * An <a href="https://www.rfc-editor.org/rfc/rfc1321">MD5</a> digest of a situation, because there are millions of
-     * them.
-     */
-    private record Digest(long high, long low) {
+    /** A situation as the numbers of its parts. There are millions of situations, but few different parts. */
+    private record Key(int saga, int onTheWay, int participants, int rest) {
 
-        static Digest of(Situation situation) {
-            try {
-                var bytes = MessageDigest.getInstance("MD5")
-                        .digest(situation.toString().getBytes(UTF_8));
-                var longs = ByteBuffer.wrap(bytes);
-                return new Digest(longs.getLong(), longs.getLong());
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException(e);
-            }
+        @Override
+        public int hashCode() { // with a record's small factor, small numbers would collide often
+            return ((saga * 92_821 + onTheWay) * 92_821 + participants) * 92_821 + rest;
         }
+    }
+
+    private Key key(Situation at) {
+        var stepOrder = List.copyOf(at.saga().steps().keySet()); // equal maps may differ in their order
+        return new Key(
+                number(at.saga()),
+                number(at.onTheWay()),
+                number(at.participants()),
+                number(Arrays.asList(stepOrder, at.left(), at.told(), at.stale())));
+    }
+
+    private int number(Object part) {
+        return parts.computeIfAbsent(part, unknown -> parts.size());
     }
 
     /** The saga or a participant has broken a rule. */
@@ -126,8 +128,8 @@ final class Interleavings {
     }
 
     private Paths from(Situation at) {
-        var digest = Digest.of(at);
-        var known = seen.get(digest);
+        var key = key(at);
+        var known = seen.get(key);
         if (known != null) return known;
         var actions = actions(at);
         if (actions.isEmpty()) requireAnEnd(at);
@@ -142,7 +144,7 @@ final class Interleavings {
             longest = Math.max(longest, rest.longest() + 1);
         }
         var paths = new Paths(count, longest);
-        seen.put(digest, paths);
+        seen.put(key, paths);
         return paths;
     }
 
