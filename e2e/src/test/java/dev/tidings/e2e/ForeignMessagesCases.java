@@ -24,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Plain AMQP clients exchange messages with the shop, both valid and invalid ones (H7). */
@@ -73,7 +74,7 @@ abstract class ForeignMessagesCases {
                         "data-of-another-record invalid-data")
                 .as("another version may know its type")
                 .noneMatch(letter -> letter.startsWith("unknown-type"));
-        assertThat(shop.depth(QUEUE)).isZero();
+        await().until(() -> shop.depth(QUEUE) == 0);
     }
 
     @Test
@@ -110,15 +111,19 @@ abstract class ForeignMessagesCases {
         channel.exchangeDeclare("user.events", BuiltinExchangeType.TOPIC, true);
         var queue = channel.queueDeclare().getQueue();
         channel.queueBind(queue, "user.events", "user.*");
-        var bodies = new LinkedBlockingQueue<byte[]>();
-        channel.basicConsume(queue, true, (tag, delivery) -> bodies.add(delivery.getBody()), tag -> {});
+        var events = new LinkedBlockingQueue<JsonNode>();
+        channel.basicConsume(
+                queue,
+                true,
+                (tag, delivery) -> events.add(JsonMapper.shared().readTree(delivery.getBody())),
+                tag -> {});
         var address = UUID.randomUUID() + "@read.example.org";
 
         register(shop, address);
 
-        var body = await().until(bodies::poll, java.util.Objects::nonNull);
-        assertThat(JsonMapper.shared().readTree(body).path("data").path("email").asString())
-                .isEqualTo(address);
+        await().untilAsserted(() -> assertThat(events)
+                .map(event -> event.path("data").path("email").asString())
+                .contains(address));
     }
 
     private static void register(ShopOnRabbit shop, String address) throws Exception {

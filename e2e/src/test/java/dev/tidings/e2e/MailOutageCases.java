@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The mail server is down while users register. Use {@code -Dtidings.outage.seconds=120} and
- * {@code -Dtidings.outage.users=5000} for a long run.
+ * {@code -Dtidings.outage.users=5000} with {@code -Dtest=ShopOnRabbitTest} for a long run.
  */
 abstract class MailOutageCases {
 

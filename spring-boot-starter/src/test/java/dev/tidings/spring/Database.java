@@ -101,13 +101,8 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
     private void inSingleUserMode(String sql) throws Exception {
         var words = new ArrayList<String>();
         if ("root".equals(System.getProperty("user.name"))) words.addAll(List.of("unshare", "-U"));
-        try (var programs = Files.list(SharedPrograms.POSTGRESQL)) {
-            words.add(programs.findFirst()
-                    .orElseThrow()
-                    .resolve("bin/postgres")
-                    .toAbsolutePath()
-                    .toString());
-        }
+        var lastStart = Files.readString(DIRECTORY.resolve("data/postmaster.opts")); // the program, then quoted options
+        words.add(lastStart.substring(0, lastStart.indexOf(" \"")));
         words.addAll(List.of("--single", "-D", DIRECTORY.resolve("data").toString(), "postgres"));
         var process = new ProcessBuilder(words)
                 .redirectErrorStream(true)

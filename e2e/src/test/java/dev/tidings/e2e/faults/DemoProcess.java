@@ -7,7 +7,6 @@ import dev.tidings.shop.demo.Demo;
 import dev.tidings.shop.demo.DemoSettings;
 import dev.tidings.shop.demo.Part;
 import dev.tidings.shop.demo.Ports;
-import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.torture.process.KillableProcess;
 import dev.tidings.torture.process.PostgresFiles;
@@ -30,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The complete demo in its own process, on free ports. Not thread-safe. */
 final class DemoProcess implements AutoCloseable {
 
+    private static final Path PROGRAMS = Path.of("target", "postgres").toAbsolutePath();
     private static final String ROLE = "tidings"; // as the embedded database names user, password and database
 
     private final Ports ports = Ports.each(part -> FreePort.take());
@@ -130,7 +130,7 @@ final class DemoProcess implements AutoCloseable {
             var numbers =
                     Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
             var ports = Ports.each(part -> numbers[List.of(Part.values()).indexOf(part)]);
-            var demo = new Demo(new DemoSettings(Path.of(arguments[0]), SharedPrograms.POSTGRESQL, ports, null, null));
+            var demo = new Demo(new DemoSettings(Path.of(arguments[0]), PROGRAMS, ports, null, null));
             demo.start(part -> System.out.println("starting " + part));
             new CountDownLatch(1).await();
         }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -101,6 +102,12 @@ public final class World implements AutoCloseable {
                 .deliveryMode(2)
                 .build();
         channel.basicPublish(exchange, routingKey, properties, json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Registers a user and returns the id. Orders of unknown customers would leave retries for later tests. */
+    public UUID newCustomer() throws IOException, InterruptedException {
+        var user = "{\"email\":\"%s@example.org\",\"name\":\"Ada\"}".formatted(UUID.randomUUID());
+        return UUID.fromString(Http.post(users(), user).field("id"));
     }
 
     public List<MimeMessage> mailsTo(String recipient) {

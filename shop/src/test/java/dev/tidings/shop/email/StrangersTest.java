@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class StrangersTest {
 
     private static final int MANY = 25;
+    private static final String RETRIES =
+            "email_service_tidings.unhandled where queue = 'email.order.queue' and source = 'urn:test'";
 
     private final World world;
 
@@ -24,7 +26,7 @@ class StrangersTest {
     @Test
     void orders_of_unknown_customers_do_not_block_other_mails() throws Exception {
         for (int i = 0; i < MANY; i++) ended(UUID.randomUUID());
-        await().until(() -> world.count("email_service_tidings.unhandled where queue = 'email.order.queue'") >= MANY);
+        await().until(() -> world.count(RETRIES) >= MANY);
         var email = UUID.randomUUID() + "@example.org";
 
         var user = Http.post(world.users(), "{\"email\":\"" + email + "\",\"name\":\"Ada\"}")
@@ -33,7 +35,7 @@ class StrangersTest {
         ended(UUID.fromString(user));
 
         await().untilAsserted(() -> assertThat(world.mailsTo(email)).hasSize(2));
-        world.execute("delete from email_service_tidings.unhandled where queue = 'email.order.queue'");
+        world.execute("delete from " + RETRIES);
     }
 
     private void ended(UUID customer) throws Exception {

@@ -21,10 +21,11 @@ import tools.jackson.databind.JsonNode;
 class OrderEventsTest {
 
     private final World world;
-    private final UUID customer = UUID.randomUUID();
+    private final UUID customer;
 
-    OrderEventsTest(World world) {
+    OrderEventsTest(World world) throws Exception {
         this.world = world;
+        this.customer = world.newCustomer();
     }
 
     @Test

@@ -24,16 +24,16 @@ import tools.jackson.databind.json.JsonMapper;
 @ExtendWith(World.Extension.class)
 class OrderTest {
 
-    private static final String SOMEBODY = UUID.randomUUID().toString();
-
     /** Customer of the invalid orders. */
     private static final String NOBODY = UUID.randomUUID().toString();
 
     private final World world;
+    private final UUID buyer;
     private final String product = "p" + UUID.randomUUID();
 
-    OrderTest(World world) {
+    OrderTest(World world) throws Exception {
         this.world = world;
+        this.buyer = world.newCustomer();
     }
 
     @AfterEach
@@ -208,9 +208,9 @@ class OrderTest {
         return world.http(Part.ORDERS, "/orders/" + path);
     }
 
-    private static String order(String product, int quantity, String method) {
+    private String order(String product, int quantity, String method) {
         return "{\"customerId\":\"%s\",\"lines\":[{\"productId\":\"%s\",\"quantity\":%d}],\"paymentMethod\":\"%s\"}"
-                .formatted(SOMEBODY, product, quantity, method);
+                .formatted(buyer, product, quantity, method);
     }
 
     private String place(int quantity, String method) throws Exception {
