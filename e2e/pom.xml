@@ -12,7 +12,7 @@
   <description>The parts together, on real brokers, as processes that are killed</description>
 
   <properties>
-    <tests.forks>3</tests.forks>
+    <tests.forks>4</tests.forks>
     <!-- Starts the longest tests early: those in the package faults, and ShopOnRabbitTest. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>

@@ -75,7 +75,7 @@
   </dependencies>
 
   <properties>
-    <tests.forks>3</tests.forks>
+    <tests.forks>4</tests.forks>
     <!-- Starts the longest tests early: CrashMatrixTest and DebianPlansTest. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- For the testkit's simulation. -->

@@ -93,7 +93,7 @@ interface PlansContract {
                 pages.of(() -> assertThat(statements.attention().isNone()).isFalse());
         long backlogs = pages.of(() -> assertThat(statements.backlogs()).isNotEmpty());
         long retry = pages.of(() -> assertThat(statements.failAndHurry()).isEqualTo(1));
-        tables.freeHeldRows();
+        tables.freeHeldRows(); // after the counts, which need held rows
         long claim = pages.of(() ->
                 assertThat(statements.claimNew()).filteredOn(OutboxRecord::held).hasSize(10));
 

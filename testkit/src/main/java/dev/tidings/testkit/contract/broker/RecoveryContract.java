@@ -97,9 +97,10 @@ interface RecoveryContract {
         try (var reader = started(fixture())) {
             var received = Received.acked();
             reader.consume(names.queue(), 100, received);
-            eventually()
-                    .untilAsserted(
-                            () -> assertThat(new HashSet<>(received.texts())).containsAll(confirmed));
+            eventually().untilAsserted(() -> {
+                received.texts().forEach(confirmed::remove); // AssertJ's containsAll is quadratic
+                assertThat(confirmed).as("confirmed, but not received").isEmpty();
+            });
         }
     }
 

@@ -2,7 +2,7 @@ package dev.tidings.testkit.internal.process;
 
 import java.nio.file.Path;
 
-/** Programs that the tests of this repository share, so that a build unpacks them only once. */
+/** Programs that the tests of this repository share, because unpacking them takes seconds. */
 public final class SharedPrograms {
 
     /** The directory for the programs of the embedded PostgreSQL. The parent POM sets the property. */
