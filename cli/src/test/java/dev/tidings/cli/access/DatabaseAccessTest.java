@@ -33,8 +33,7 @@ class DatabaseAccessTest {
         try (var access = access(parts, parts.database().jdbcUrl())) {
             var database = access.reachable();
             long session = number(database, SESSION);
-            parts.execute("select pg_terminate_backend(" + session + ")");
-            awaitEnd(parts, session);
+            terminate(parts, session);
 
             assertThat(number(database, SESSION)).isNotEqualTo(session);
         }
@@ -67,7 +66,7 @@ class DatabaseAccessTest {
         parts.execute("create database vanishing");
         try (var access = access(parts, parts.database().jdbcUrl().replaceFirst("[^/]+$", "vanishing"))) {
             var database = access.reachable();
-            parts.execute("select pg_terminate_backend(" + number(database, SESSION) + ")");
+            terminate(parts, number(database, SESSION));
             parts.execute("drop database vanishing");
 
             assertThatThrownBy(database::getConnection).isInstanceOfSatisfying(SQLException.class, failure -> {
@@ -75,6 +74,11 @@ class DatabaseAccessTest {
                 assertThat(DatabaseReason.remedy(failure)).contains("create the database");
             });
         }
+    }
+
+    private static void terminate(Parts parts, long session) throws SQLException {
+        parts.execute("select pg_terminate_backend(" + session + ")");
+        awaitEnd(parts, session);
     }
 
     private static void awaitEnd(Parts parts, long session) {
