@@ -104,7 +104,7 @@ class AmqpBrokerTest {
     }
 
     private static Broker started(URI address) {
-        var broker = RabbitBroker.builder(address)
+        var broker = PatientClient.builder(address)
                 .connectionName("test")
                 .topology(TopologyMode.DECLARE)
                 .build();

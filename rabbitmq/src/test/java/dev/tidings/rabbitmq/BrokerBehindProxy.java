@@ -8,7 +8,7 @@ record BrokerBehindProxy(CutConnections proxy, Runnable stopping, Runnable start
 
     @Override
     public Broker connect() {
-        return RabbitBroker.builder(proxy.uri()).build();
+        return PatientClient.builder(proxy.uri()).build();
     }
 
     @Override

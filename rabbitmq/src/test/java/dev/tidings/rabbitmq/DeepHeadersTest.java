@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class DeepHeadersTest {
 
     private final RabbitNode node = RabbitNode.shared();
-    private final Broker broker = RabbitBroker.builder(node.uri()).build();
+    private final Broker broker = PatientClient.builder(node.uri()).build();
     private final List<IncomingMessage> received = new CopyOnWriteArrayList<>();
     private Connection other;
 

@@ -15,7 +15,7 @@ class OlderClientTest {
 
     @Test
     void a_message_passes_with_this_version_of_the_client() throws Exception {
-        try (var broker = RabbitBroker.builder(SharedBroker.started().uri()).build()) {
+        try (var broker = PatientClient.builder(SharedBroker.started().uri()).build()) {
             broker.start();
             broker.declare(Topology.empty().queue("any.queue"))
                     .toCompletableFuture()

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RabbitBrokerTest {
 
     private final RabbitNode node = RabbitNode.shared();
-    private final Broker broker = RabbitBroker.builder(node.uri()).build();
+    private final Broker broker = PatientClient.builder(node.uri()).build();
     private Connection other;
 
     @BeforeEach
@@ -117,7 +117,7 @@ class RabbitBrokerTest {
     @Test
     void a_new_connection_does_not_inherit_the_blocked_state() {
         var proxy = new CutConnections(node.uri().getPort());
-        try (var behindProxy = RabbitBroker.builder(proxy.uri()).build()) {
+        try (var behindProxy = PatientClient.builder(proxy.uri()).build()) {
             behindProxy.start();
             behindProxy
                     .declare(Topology.empty().queue("blocked.queue"))

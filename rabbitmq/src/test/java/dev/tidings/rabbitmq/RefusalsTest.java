@@ -322,7 +322,7 @@ class RefusalsTest {
     void the_hosts_of_a_cluster_are_tried_in_turn() {
         permit(ALL, ALL, ALL);
         var hosts = "127.0.0.1:" + FreePort.take() + ",127.0.0.1:" + node.port() + ",127.0.0.1:" + FreePort.take();
-        try (var broker = RabbitBroker.builder(RabbitAddress.parse("amqp://" + user + ":secret@" + hosts))
+        try (var broker = PatientClient.builder(RabbitAddress.parse("amqp://" + user + ":secret@" + hosts))
                 .build()) {
             broker.start();
             await().until(() -> broker.status() instanceof BrokerStatus.Connected);
@@ -344,7 +344,7 @@ class RefusalsTest {
 
     private Broker broker(int port, String vhost, TopologyMode mode) {
         var path = vhost.equals("/") ? "" : vhost;
-        return RabbitBroker.builder(URI.create("amqp://" + user + ":secret@127.0.0.1:" + port + path))
+        return PatientClient.builder(URI.create("amqp://" + user + ":secret@127.0.0.1:" + port + path))
                 .connectionName(user)
                 .topology(mode)
                 .build();

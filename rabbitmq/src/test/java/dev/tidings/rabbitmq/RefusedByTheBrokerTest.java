@@ -50,8 +50,8 @@ class RefusedByTheBrokerTest {
     @BeforeEach
     void connect() throws Exception {
         mayWrite("^open.*");
-        owner = RabbitBroker.builder(node.uri()).build();
-        broker = RabbitBroker.builder(URI.create("amqp://writer:writer@127.0.0.1:" + node.port()))
+        owner = PatientClient.builder(node.uri()).build();
+        broker = PatientClient.builder(URI.create("amqp://writer:writer@127.0.0.1:" + node.port()))
                 .build();
         owner.start();
         owner.declare(TOPOLOGY).toCompletableFuture().get();
