@@ -117,7 +117,7 @@ class RabbitBrokerTest {
     @Test
     void a_new_connection_does_not_inherit_the_blocked_state() {
         var proxy = new CutConnections(node.uri().getPort());
-        try (var behindProxy = PatientClient.builder(proxy.uri()).build()) {
+        try (var behindProxy = RabbitBroker.builder(proxy.uri()).build()) {
             behindProxy.start();
             behindProxy
                     .declare(Topology.empty().queue("blocked.queue"))
@@ -207,8 +207,11 @@ class RabbitBrokerTest {
         node.ctl("set_vm_memory_high_watermark", "0.0000001");
         try {
             // RabbitMQ blocks a connection only when it publishes.
-            await().until(() -> publish("alarm.queue") instanceof PublishOutcome.NotSent);
-            assertThat(broker.status()).isInstanceOf(BrokerStatus.Blocked.class);
+            await().until(() -> {
+                broker.publish(new OutgoingMessage("", "alarm.queue", MessageProperties.none(), new byte[] {1}));
+                return broker.status() instanceof BrokerStatus.Blocked;
+            });
+            assertThat(publish("alarm.queue")).isInstanceOf(PublishOutcome.NotSent.class);
             var received = new CopyOnWriteArrayList<String>();
             broker.consume("alarm.queue", 5, delivery -> {
                 received.add("one");
@@ -279,11 +282,9 @@ class RabbitBrokerTest {
             delivery.ack();
         });
 
-        // Its confirm may take longer than the usual 5 s; then the outcome is unknown.
         var outcome = broker.publish(new OutgoingMessage("", "huge.queue", MessageProperties.none(), body));
 
-        assertThat(outcome.toCompletableFuture().join())
-                .isInstanceOfAny(PublishOutcome.Confirmed.class, PublishOutcome.Unknown.class);
+        assertThat(outcome.toCompletableFuture().join()).isInstanceOf(PublishOutcome.Confirmed.class);
         await().until(() -> sizes.equals(List.of(body.length)));
     }
 
