@@ -44,7 +44,10 @@ final class ListSubscriptions implements Callable<Integer> {
         for (var queue : inspected.consumers()) queues.put(queue, null);
         for (var pause : inspected.pauses().list()) queues.put(pause.queue(), pause);
         if (json) store.print(JsonText.indented(json(queues)));
-        else if (queues.isEmpty()) store.print("No service has subscribed with schema " + inspected.schema() + ".");
+        else if (queues.isEmpty())
+            store.print(
+                    "Schema " + inspected.schema()
+                            + " knows no queue yet. A running service reports a queue within a minute after it has handled a message.");
         else store.print(table(queues));
         return Exit.DONE;
     }
