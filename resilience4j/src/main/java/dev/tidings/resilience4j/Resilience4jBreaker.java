@@ -51,8 +51,8 @@ public final class Resilience4jBreaker implements CircuitBreaker {
     }
 
     /**
-     * Wraps a breaker that the application has configured. Enable {@code automaticTransitionFromOpenToHalfOpenEnabled}:
-     * a subscription makes no calls while the breaker is open, so it cannot trigger the transition.
+     * Wraps a breaker that the application has configured. It does not need
+     * {@code automaticTransitionFromOpenToHalfOpenEnabled}: see {@link #state()}.
      */
     public static Resilience4jBreaker of(io.github.resilience4j.circuitbreaker.CircuitBreaker breaker) {
         return new Resilience4jBreaker(breaker);
@@ -69,7 +69,8 @@ public final class Resilience4jBreaker implements CircuitBreaker {
                 .slowCallRateThreshold(settings.slowRate())
                 .waitDurationInOpenState(settings.open())
                 .permittedNumberOfCallsInHalfOpenState(settings.probes())
-                .automaticTransitionFromOpenToHalfOpenEnabled(true)
+                // Resilience4j loses its timer if the thread that opens the breaker is paused at that moment.
+                .automaticTransitionFromOpenToHalfOpenEnabled(false)
                 .ignoreException(failure ->
                         saysNothingOfTheCallee(failure) || beside.stream().anyMatch(each -> each.isInstance(failure)))
                 .build();
@@ -87,8 +88,17 @@ public final class Resilience4jBreaker implements CircuitBreaker {
         return breaker.getName();
     }
 
+    /**
+     * Returns the state. If the wait of an open breaker is over, this method makes it half open. Until then,
+     * Resilience4j counts each question as a call that it did not permit.
+     */
     @Override
     public State state() {
+        if (lastState() == State.OPEN && tryBegin()) notBegun();
+        return lastState();
+    }
+
+    private State lastState() {
         return switch (breaker.getState()) {
             case CLOSED, DISABLED, METRICS_ONLY -> State.CLOSED;
             case OPEN, FORCED_OPEN -> State.OPEN;

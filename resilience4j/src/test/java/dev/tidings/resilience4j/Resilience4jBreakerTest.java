@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.CircuitBreaker.State;
 import dev.tidings.CircuitOpenException;
 import dev.tidings.UnavailableException;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,6 +179,22 @@ class Resilience4jBreakerTest {
 
         assertThat(others).containsExactly(State.OPEN);
         assertThat(told).isEmpty();
+    }
+
+    @Test
+    void an_open_breaker_becomes_half_open_without_a_timer() {
+        var withoutTimer = io.github.resilience4j.circuitbreaker.CircuitBreaker.of(
+                "mail",
+                CircuitBreakerConfig.custom()
+                        .waitDurationInOpenState(Duration.ofMillis(20))
+                        .permittedNumberOfCallsInHalfOpenState(1)
+                        .build());
+        var wrapped = Resilience4jBreaker.of(withoutTimer);
+
+        withoutTimer.transitionToOpenState();
+
+        await().until(() -> wrapped.state() == State.HALF_OPEN);
+        assertThat(wrapped.tryBegin()).as("the only probe is still free").isTrue();
     }
 
     private void fail(int calls) {
