@@ -77,7 +77,7 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Starts processes that tests can kill. -->
+      <!-- Starts processes that tests can kill, and the short torture run. -->
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-torture</artifactId>
       <version>${project.version}</version>

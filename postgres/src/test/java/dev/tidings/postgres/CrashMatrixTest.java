@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,19 +80,26 @@ class CrashMatrixTest {
 
     @Test
     void a_failed_attempt_leaves_nothing_in_the_database() throws Exception {
-        crashes.check(schedule -> {
-            Set<String> failed = new HashSet<>();
-            schedule.service(tidings -> tidings.subscribe(Subscription.of(QUEUE)
-                            .retry(Backoff.exponential(ofSeconds(1)).attempts(12))
-                            .on(CoinInserted.class, (message, tx) -> {
-                                add(tx.connection(), message.data());
-                                if (failed.add(message.id())) throw new IllegalStateException("not yet");
-                            })))
-                    .instances(2)
-                    .arrives(new CoinInserted("one", 1), new CoinInserted("one", 2))
-                    .invariant(
-                            "counted once", outcome -> assertThat(total("one")).isEqualTo(3));
-        });
+        for (long number = 0; number < 100; number += 10) crashes.replay(number, CrashMatrixTest::failsOnce);
+    }
+
+    @Test
+    @Tag("long")
+    void a_failed_attempt_leaves_nothing_after_any_crash() throws Exception {
+        crashes.check(CrashMatrixTest::failsOnce);
+    }
+
+    private static void failsOnce(CrashSchedule schedule) {
+        Set<String> failed = new HashSet<>();
+        schedule.service(tidings -> tidings.subscribe(Subscription.of(QUEUE)
+                        .retry(Backoff.exponential(ofSeconds(1)).attempts(12))
+                        .on(CoinInserted.class, (message, tx) -> {
+                            add(tx.connection(), message.data());
+                            if (failed.add(message.id())) throw new IllegalStateException("not yet");
+                        })))
+                .instances(2)
+                .arrives(new CoinInserted("one", 1), new CoinInserted("one", 2))
+                .invariant("counted once", outcome -> assertThat(total("one")).isEqualTo(3));
     }
 
     @Test

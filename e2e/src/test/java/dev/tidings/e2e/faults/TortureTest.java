@@ -1,7 +1,9 @@
-package dev.tidings.torture;
+package dev.tidings.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.torture.Run;
+import dev.tidings.torture.TorturePlan;
 import dev.tidings.torture.bank.Bank;
 import dev.tidings.torture.fault.Fault;
 import dev.tidings.torture.fault.Faults;
