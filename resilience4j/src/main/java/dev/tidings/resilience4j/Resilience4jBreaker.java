@@ -51,8 +51,8 @@ public final class Resilience4jBreaker implements CircuitBreaker {
     }
 
     /**
-     * Wraps a breaker that the application has configured. It does not need
-     * {@code automaticTransitionFromOpenToHalfOpenEnabled}: see {@link #state()}.
+     * Wraps a breaker that the application has configured. Leave {@code automaticTransitionFromOpenToHalfOpenEnabled}
+     * off: its timer can fail in a paused process, and {@link #state()} makes the transition.
      */
     public static Resilience4jBreaker of(io.github.resilience4j.circuitbreaker.CircuitBreaker breaker) {
         return new Resilience4jBreaker(breaker);
