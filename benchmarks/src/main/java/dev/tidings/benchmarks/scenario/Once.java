@@ -69,12 +69,11 @@ public final class Once implements Scenario {
     private List<ScenarioResult> besidePrevious(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open();
-                var previous = WorkerProcess.start(Library.ONCE, database.place(stage.uri()), plan.previous());
-                var current = WorkerProcess.start(Library.ONCE, database.place(stage.uri()));
+                var releases = Releases.of(Library.ONCE, database.place(stage.uri()), plan);
                 var filler = TidingsContender.at(stage.uri())) {
             var turns = new Turns(plan, stage, database, filler);
             turns.prepare();
-            var competitors = List.of(turns.of(BenchPlan.PREVIOUS, previous), turns.of(Library.ONCE.label(), current));
+            var competitors = releases.competitors(turns::of);
             var explanation = "inbox and one update a message" + turns.conditions();
             return List.of(ScenarioResult.ofRates(
                     name(),

@@ -63,11 +63,9 @@ public final class OutboxRate implements Scenario {
     private List<ScenarioResult> besidePrevious(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open();
-                var previous = WorkerProcess.start(Library.OUTBOX, database.place(stage.uri()), plan.previous());
-                var current = WorkerProcess.start(Library.OUTBOX, database.place(stage.uri()))) {
+                var releases = Releases.of(Library.OUTBOX, database.place(stage.uri()), plan)) {
             var turns = new Turns(plan, stage, database);
-            var competitors = List.of(
-                    turns.of(BenchPlan.PREVIOUS, previous, TABLE), turns.of(Library.OUTBOX.label(), current, TABLE));
+            var competitors = releases.competitors((name, worker) -> turns.of(name, worker, TABLE));
             var explanation = description() + ". " + database.settings() + ".";
             return List.of(ScenarioResult.ofRates(
                     name(),
