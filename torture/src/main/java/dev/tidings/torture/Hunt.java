@@ -25,7 +25,9 @@ final class Hunt {
     private static final int TROUBLES = 3;
     private static final int DEADLY_OF = 150;
     private static final Duration FAULT_EVERY = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** Another producer takes over a projection within 12 s. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
     /** Relays retry a refused message within a minute. */
     private static final Duration PATIENCE_WITH_THE_REFUSED = Duration.ofSeconds(75);
     /** A message that killed its consumer returns after a lease of 30 s, and may do so several times. */

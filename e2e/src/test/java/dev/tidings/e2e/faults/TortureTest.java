@@ -37,7 +37,8 @@ class TortureTest {
             "lost-commit",
             "lost-ack",
             "lost-confirm",
-            "unbind"));
+            "unbind",
+            "failing-projection"));
 
     @TempDir
     Path directory;

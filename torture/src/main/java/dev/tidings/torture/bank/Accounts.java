@@ -28,7 +28,7 @@ public final class Accounts {
     public static final long MONEY = COUNT * BALANCE;
 
     /** Number of values in a pulse. */
-    public static final int PULSE = 7;
+    public static final int PULSE = 9;
 
     private static final String MESSAGE = "convert_from(body, 'UTF8')::jsonb -> 'data' ->> ";
 
@@ -61,7 +61,7 @@ public final class Accounts {
 
     /**
      * Counts rows. A changed count means that something still moves. The counts are effects, outbox and scheduled of
-     * the producers, then effects, outbox, unhandled and tries of the consumers.
+     * the producers, then effects, outbox, unhandled and tries of the consumers. The last two values are the position and the tries of the projection.
      */
     public List<Long> pulse() throws SQLException {
         var pulse = new ArrayList<Long>();
@@ -71,6 +71,10 @@ public final class Accounts {
         try (var connection = of(consumers, Consumer.ROLE)) {
             for (var table : List.of("effect", "outbox", "unhandled where state <> 'DISCARDED'", "tried"))
                 pulse.add(count(connection, table));
+        }
+        try (var connection = of(producers, Producer.ROLE)) {
+            for (var sum : List.of("sum(position) from event_projection", "sum(times) from tried"))
+                each(connection, "select " + sum, row -> pulse.add(row.getLong(1)));
         }
         return pulse;
     }
@@ -92,12 +96,13 @@ public final class Accounts {
             readEffects(connection, effects);
             readOutbox(connection, outbox);
             money = money(connection);
+            readTries(connection, tries);
         }
         try (var connection = of(consumers, Consumer.ROLE)) {
             readEffects(connection, effects);
             readOutbox(connection, outbox);
             money += money(connection);
-            each(connection, "select id, times from tried", row -> tries.put(row.getString(1), row.getInt(2)));
+            readTries(connection, tries);
             return new Evidence(effects, money, tries, new Evidence.Remains(outbox, unhandled(connection), queues));
         }
     }
@@ -123,6 +128,10 @@ public final class Accounts {
                         + " || ' ' || coalesce(reason, '') from outbox"
                         + " union all select 'scheduled ' || message_id from scheduled",
                 row -> outbox.add(row.getString(1)));
+    }
+
+    private static void readTries(Connection connection, Map<String, Integer> tries) throws SQLException {
+        each(connection, "select id, times from tried", row -> tries.put(row.getString(1), row.getInt(2)));
     }
 
     private static long money(Connection connection) throws SQLException {
@@ -155,9 +164,17 @@ public final class Accounts {
     }
 
     void mend(String transfer) throws SQLException {
-        try (var connection = of(consumers, Consumer.ROLE);
+        mend(consumers, Consumer.ROLE, transfer);
+    }
+
+    void mendObstacle(String obstacle) throws SQLException {
+        mend(producers, Producer.ROLE, obstacle);
+    }
+
+    private static void mend(DatabaseProcess database, String schema, String id) throws SQLException {
+        try (var connection = of(database, schema);
                 var mend = connection.prepareStatement("insert into mended values (?) on conflict do nothing")) {
-            mend.setString(1, transfer);
+            mend.setString(1, id);
             mend.executeUpdate();
         }
     }

@@ -3,6 +3,7 @@ package dev.tidings.torture.bank;
 import dev.tidings.torture.ledger.Hop;
 import java.sql.Connection;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 
 /** The application's writes at each hop. No unique key prevents repeated effects, so that the judge can find them. */
 public final class Books {
@@ -63,6 +64,28 @@ public final class Books {
             effect.setLong(5, version);
             effect.setLong(6, entry.amount());
             effect.executeUpdate();
+        }
+    }
+
+    /** Counts the attempts in a separate transaction, so that a rollback of the handler does not undo the count. */
+    static int tries(DataSource pool, String id) throws SQLException {
+        try (var connection = pool.getConnection();
+                var count = connection.prepareStatement("insert into tried as t values (?, 1) on conflict (id)"
+                        + " do update set times = t.times + 1 returning times")) {
+            count.setString(1, id);
+            try (var row = count.executeQuery()) {
+                row.next();
+                return row.getInt(1);
+            }
+        }
+    }
+
+    static boolean isMended(Connection connection, String id) throws SQLException {
+        try (var look = connection.prepareStatement("select from mended where id = ?")) {
+            look.setString(1, id);
+            try (var row = look.executeQuery()) {
+                return row.next();
+            }
         }
     }
 

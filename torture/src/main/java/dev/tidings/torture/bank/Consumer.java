@@ -8,7 +8,6 @@ import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.torture.ledger.Hop;
 import dev.tidings.torture.ledger.Trouble;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -64,18 +63,18 @@ public final class Consumer {
         switch (transfer.trouble()) {
             case NONE, TOO_MUCH, REMINDED -> {}
             case STUMBLES -> {
-                if (tries(transfer.id()) == 1) throw new IllegalStateException("stumbled");
+                if (Books.tries(pool, transfer.id()) == 1) throw new IllegalStateException("stumbled");
             }
             case POISON -> {
-                tries(transfer.id());
-                if (!isMended(transfer.id(), tx.connection())) throw new IllegalStateException("not mended yet");
+                Books.tries(pool, transfer.id());
+                if (!Books.isMended(tx.connection(), transfer.id())) throw new IllegalStateException("not mended yet");
             }
             case HOPELESS -> {
-                tries(transfer.id());
+                Books.tries(pool, transfer.id());
                 throw new IllegalStateException("hopeless");
             }
             case KILLS -> {
-                tries(transfer.id());
+                Books.tries(pool, transfer.id());
                 Runtime.getRuntime().halt(137);
             }
         }
@@ -90,28 +89,6 @@ public final class Consumer {
                             transfer.id(), transfer.from(), transfer.amount(), transfer.sequence(), Hop.NOTED_AFTER),
                     PublishOptions.none().id(transfer.id()).time(message.time()));
         Books.move(connection, transfer.to(), transfer.amount());
-    }
-
-    /** Counts the attempts in a separate transaction, so that a rollback of the handler does not undo the count. */
-    private int tries(String id) throws SQLException {
-        try (var connection = pool.getConnection();
-                var count = connection.prepareStatement("insert into tried as t values (?, 1) on conflict (id)"
-                        + " do update set times = t.times + 1 returning times")) {
-            count.setString(1, id);
-            try (var row = count.executeQuery()) {
-                row.next();
-                return row.getInt(1);
-            }
-        }
-    }
-
-    private static boolean isMended(String id, Connection connection) throws SQLException {
-        try (var look = connection.prepareStatement("select from mended where id = ?")) {
-            look.setString(1, id);
-            try (var row = look.executeQuery()) {
-                return row.next();
-            }
-        }
     }
 
     private static void audit(Message<TransferAccepted> message, Transaction tx) throws SQLException {

@@ -8,6 +8,7 @@ import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
+import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.torture.ledger.Hop;
 import dev.tidings.torture.ledger.Transfer;
 import dev.tidings.torture.ledger.Trouble;
@@ -36,6 +37,9 @@ public final class Producer {
     /** A request to this path publishes the last events again, with their ids. The answer is their number. */
     public static final String REPEAT = "/repeat";
 
+    /** A request to this path appends an {@link Obstacle}. Its body is the account, the id and the kind. */
+    public static final String OBSTRUCT = "/obstruct";
+
     private static final int MOST_REPEATED = 100;
 
     private final Tidings tidings;
@@ -47,8 +51,11 @@ public final class Producer {
 
     public static void main(String[] words) throws IOException {
         var settings = WorkerSettings.parse(words);
+        var forCounting = settings.pool();
+        forCounting.setMaximumPoolSize(1);
         var tidings = settings.tidings(settings.pool(), ROLE)
-                .types(TransferAccepted.class, TransferNoted.class, TransferReminder.class)
+                .types(TransferAccepted.class, TransferNoted.class, TransferReminder.class, Obstacle.class)
+                .project(new Statements(forCounting).projection())
                 .build();
         Runtime.getRuntime().addShutdownHook(new Thread(tidings::close));
         tidings.start();
@@ -57,6 +64,7 @@ public final class Producer {
         var producer = new Producer(tidings);
         server.createContext("/", producer::answer);
         server.createContext(REPEAT, producer::repeat);
+        server.createContext(OBSTRUCT, producer::obstruct);
         server.start();
     }
 
@@ -113,7 +121,17 @@ public final class Producer {
         }
     }
 
-    private static Optional<Message<TransferAccepted>> accept(Transaction tx, Transfer transfer) throws SQLException {
+    private void obstruct(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            var words = new String(exchange.getRequestBody().readAllBytes(), UTF_8).split(" ", -1);
+            var events = Statements.eventsOf(new Obstacle(words[1], Obstacle.Kind.valueOf(words[2])));
+            tidings.inTransaction(
+                    tx -> tidings.events().append(tx, Statements.streamOf(words[0]), ExpectedVersion.any(), events));
+            respond(exchange, 200, "appended");
+        }
+    }
+
+    private Optional<Message<TransferAccepted>> accept(Transaction tx, Transfer transfer) throws SQLException {
         var connection = tx.connection();
         if (!Books.move(connection, transfer.from(), -transfer.amount())) return Optional.empty();
         long version = Books.nextVersion(connection, Hop.ACCEPTED, transfer.from());
@@ -124,6 +142,8 @@ public final class Producer {
                 version);
         var accepted = tx.publish(new TransferAccepted(
                 transfer.id(), transfer.from(), transfer.to(), transfer.amount(), version, transfer.trouble()));
+        tidings.events()
+                .append(tx, Statements.streamOf(transfer.from()), ExpectedVersion.any(), List.of(accepted.data()));
         if (transfer.trouble() == Trouble.REMINDED) remind(tx, accepted);
         return Optional.of(accepted);
     }

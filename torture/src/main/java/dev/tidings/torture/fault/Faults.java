@@ -1,5 +1,6 @@
 package dev.tidings.torture.fault;
 
+import dev.tidings.torture.bank.Obstacle;
 import dev.tidings.torture.proxy.Direction;
 import dev.tidings.torture.proxy.DroppableAnswer;
 import java.util.ArrayList;
@@ -48,7 +49,10 @@ public final class Faults {
             new RepeatPublish(),
             new LongPause(),
             new ChangeConcurrency(),
-            new RollingUpgrade());
+            new RollingUpgrade(),
+            new Obstruct(Obstacle.Kind.SLOW),
+            new Obstruct(Obstacle.Kind.HANGING),
+            new Obstruct(Obstacle.Kind.FAILING));
 
     private Faults() {}
 

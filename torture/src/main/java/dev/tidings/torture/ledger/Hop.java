@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum Hop {
     /** In the producer's transaction, which publishes {@code transfer.accepted}. */
     ACCEPTED,
+    /** In the producers' projection of the event that this transaction appends. */
+    PROJECTED,
     /** In the ordered subscription to {@code transfer.accepted}, whose transaction sends {@code receipt.write}. */
     BOOKED,
     /** In a second subscription to the same event, in batches and without order. */
@@ -30,13 +32,13 @@ public enum Hop {
 
     /** Returns whether the effects of an account must keep their order at this hop. */
     public boolean isOrdered() {
-        return this == ACCEPTED || this == BOOKED || this == RECEIPTED;
+        return this == ACCEPTED || this == PROJECTED || this == BOOKED || this == RECEIPTED;
     }
 
     /** Returns how many effects an accepted transfer must have at this hop. */
     public int expected(Trouble trouble) {
         return switch (this) {
-            case ACCEPTED, AUDITED -> 1;
+            case ACCEPTED, PROJECTED, AUDITED -> 1;
             case BOOKED, RECEIPTED -> trouble.isGivenUp() ? 0 : 1;
             case REMINDED, NOTED_BEFORE, NOTED_AFTER -> trouble == Trouble.REMINDED ? 1 : 0;
         };

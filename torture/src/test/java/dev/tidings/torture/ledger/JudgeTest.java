@@ -48,6 +48,7 @@ class JudgeTest {
     void a_discarded_hopeless_transfer_is_not_a_violation() {
         sent("t1", Answer.ACKNOWLEDGED, Trouble.HOPELESS);
         effect(Hop.ACCEPTED, "t1", 1, 1);
+        effect(Hop.PROJECTED, "t1", 1, 1);
         effect(Hop.AUDITED, "t1", 1, 0);
         unhandled.add(new Waiting("bank.booking", "DISCARDED", "t1", "handler-failed"));
         money -= 10;
@@ -69,7 +70,7 @@ class JudgeTest {
         sent("t1", Answer.UNKNOWN, Trouble.NONE);
         effect(Hop.ACCEPTED, "t1", 1, 1);
 
-        assertThat(judged()).containsExactly(Check.LOST, Check.LOST, Check.LOST);
+        assertThat(judged()).containsExactly(Check.LOST, Check.LOST, Check.LOST, Check.LOST);
     }
 
     @Test
@@ -133,6 +134,7 @@ class JudgeTest {
     void a_missing_dead_letter_is_a_violation() {
         sent("t1", Answer.ACKNOWLEDGED, Trouble.HOPELESS);
         effect(Hop.ACCEPTED, "t1", 1, 1);
+        effect(Hop.PROJECTED, "t1", 1, 1);
         effect(Hop.AUDITED, "t1", 1, 0);
         money -= 10;
 
@@ -171,6 +173,7 @@ class JudgeTest {
 
     private void everywhere(String id, long sequence) {
         effect(Hop.ACCEPTED, id, sequence, sequence);
+        effect(Hop.PROJECTED, id, sequence, sequence);
         effect(Hop.BOOKED, id, sequence, sequence);
         effect(Hop.AUDITED, id, sequence, 0);
         effect(Hop.RECEIPTED, id, sequence, sequence);
