@@ -49,6 +49,11 @@ final class PostgresProjectionLog implements ProjectionLog {
         update {schema}.event_projection set attempts = attempts - 1
          where name = ? and shard = ? and attempted = ? and attempts > 0""";
 
+    /** A lease that was given back stays free. */
+    private static final String EXTEND = """
+        update {schema}.event_projection set expires_at = clock_timestamp() + ? * interval '1 millisecond'
+         where name = ? and shard = ? and epoch = ? and expires_at > '-infinity'""";
+
     private static final String ADVANCE =
             "update {schema}.event_projection set position = ? where name = ? and shard = ?";
 
@@ -208,6 +213,17 @@ final class PostgresProjectionLog implements ProjectionLog {
                 return new Permit(
                         row.getLong("position"), row.getBoolean("is_live"), halt == null ? Long.MAX_VALUE : halt);
             }
+        }
+    }
+
+    @Override
+    public void extend(Connection transaction, Lease lease) throws SQLException {
+        try (var statement = transaction.prepareStatement(schema.in(EXTEND))) {
+            statement.setLong(1, lease.length().toMillis());
+            statement.setString(2, lease.shard().projection());
+            statement.setInt(3, lease.shard().number());
+            statement.setLong(4, lease.epoch());
+            statement.executeUpdate();
         }
     }
 

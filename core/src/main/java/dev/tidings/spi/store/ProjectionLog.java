@@ -57,6 +57,12 @@ public interface ProjectionLog {
     @Nullable
     Permit hold(Connection transaction, Lease lease) throws SQLException;
 
+    /**
+     * Extends a lease by its length from now, even if it has run out. The transaction must {@linkplain #hold hold} the
+     * shard. By default this does nothing, and another instance may take the shard after a slow batch.
+     */
+    default void extend(Connection transaction, Lease lease) throws SQLException {}
+
     /** Stores the position that a shard has reached. The transaction must {@linkplain #hold hold} the shard. */
     void advance(Connection transaction, Shard shard, long position) throws SQLException;
 

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Projections in memory. There are no tables to compare, so a switch needs no halt. Guarded by the database. */
+/** Projections in memory. Guarded by the database. */
 final class MemoryProjections implements ProjectionLog, Projections {
 
     private static final Duration SHORTEST_PRESENCE = Duration.ofSeconds(6);
@@ -39,18 +39,25 @@ final class MemoryProjections implements ProjectionLog, Projections {
         this.events = events;
     }
 
-    private static final class Entry {
+    static final class Entry {
+
+        static final long NO_HALT = Long.MAX_VALUE;
         final Registration registration;
         final List<Row> shards = new ArrayList<>();
 
-        final TreeMap<String, Presence> owners = new TreeMap<>();
+        private final TreeMap<String, Presence> owners = new TreeMap<>();
         boolean isLive;
         boolean isRetired;
+        long haltsAt = NO_HALT;
 
         Entry(Registration registration, boolean isLive, long position) {
             this.registration = registration;
             this.isLive = isLive;
             for (int i = 0; i < registration.shards(); i++) shards.add(new Row(position));
+        }
+
+        boolean hasParked() {
+            return parked().findAny().isPresent();
         }
 
         Stream<ParkedStream> parked() {
@@ -60,7 +67,7 @@ final class MemoryProjections implements ProjectionLog, Projections {
 
     private record Presence(Instant until, Set<String> types) {}
 
-    private static final class Row {
+    static final class Row {
         final Map<StreamId, Parked> parked = new HashMap<>();
         String owner = "";
         long epoch;
@@ -214,7 +221,7 @@ final class MemoryProjections implements ProjectionLog, Projections {
                 row.holder = transaction;
                 atEnd(transaction, () -> row.holder = null);
             }
-            return new Permit(row.position, entry.isLive, Long.MAX_VALUE);
+            return new Permit(row.position, entry.isLive, entry.haltsAt);
         });
     }
 
@@ -229,6 +236,15 @@ final class MemoryProjections implements ProjectionLog, Projections {
             public void rollBack() {
                 end.run();
             }
+        });
+    }
+
+    @Override
+    public void extend(Connection connection, Lease lease) throws SQLException {
+        change(connection, () -> {
+            var row = row(lease.shard());
+            if (row.epoch == lease.epoch() && row.expiresAt.isAfter(Instant.MIN))
+                row.expiresAt = database.now().plus(lease.length());
         });
     }
 
@@ -343,15 +359,7 @@ final class MemoryProjections implements ProjectionLog, Projections {
 
     @Override
     public SwitchResult switchTo(String projection, Differences differences, Duration atMost) {
-        return guarded(() -> {
-            var next = entries.get(projection);
-            if (next == null) return new SwitchResult.NotReady("No projection " + projection + " has run.");
-            if (next.isLive) return new SwitchResult.NotReady(projection + " is live already.");
-            for (var each : entries.values())
-                if (each.registration.family().equals(next.registration.family())) each.isLive = false;
-            next.isLive = true;
-            return new SwitchResult.Switched();
-        });
+        return new MemorySwitch(database, events, entries, projection).run(atMost);
     }
 
     @Override

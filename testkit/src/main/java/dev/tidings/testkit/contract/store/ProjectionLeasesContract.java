@@ -65,6 +65,20 @@ interface ProjectionLeasesContract {
     }
 
     @Test
+    default void a_slow_batch_extends_its_lease() throws SQLException {
+        var orders = orders();
+        var over = orders.claim("one", StoreSteps.AT_ONCE);
+        var longer = new Lease(over.shard(), "one", over.epoch(), over.position(), LONG, false, over.definition());
+        StoreSteps.eventually()
+                .until(() -> orders.progress().shards().getFirst().owner() == null);
+
+        orders.change(over, open -> fixture().store().projectionLog().extend(open, longer));
+
+        assertThat(orders.tryToClaim("other", LONG)).isNull();
+        assertThat(orders.claim("one", LONG).epoch()).isEqualTo(over.epoch());
+    }
+
+    @Test
     default void of_many_that_claim_at_once_one_succeeds() throws Exception {
         try (var threads = Executors.newFixedThreadPool(8)) {
             var claims = new ArrayList<Callable<Lease>>();

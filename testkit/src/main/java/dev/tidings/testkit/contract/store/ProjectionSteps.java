@@ -29,11 +29,15 @@ final class ProjectionSteps {
     private final Shard shard;
 
     ProjectionSteps(StoreFixture fixture, String name) {
+        this(fixture, name, name);
+    }
+
+    ProjectionSteps(StoreFixture fixture, String name, String family) {
         this.fixture = fixture;
         this.name = name;
         this.shard = new Shard(name, 0, 1);
         define(fixture, name, TYPES);
-        log().register(new Registration(name, name, 1, true, false, Map.of()));
+        log().register(new Registration(name, family, 1, name.equals(family), false, Map.of()));
     }
 
     static void define(StoreFixture fixture, String projection, Set<String> types) {

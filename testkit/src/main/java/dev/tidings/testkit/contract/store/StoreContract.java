@@ -38,6 +38,7 @@ public interface StoreContract
                 ProjectionsContract,
                 TagsContract,
                 ProjectionLeasesContract,
+                ProjectionSwitchContract,
                 ParkedStreamsContract,
                 PersonalKeysContract,
                 HistoryContract {
