@@ -93,6 +93,7 @@ public final class Tidings implements AutoCloseable {
     private final RetentionKeeper retention;
     private final Sampler sampler;
     private final KeepAlive keepAlive = new KeepAlive();
+    private final boolean hasProjections;
     private final boolean keepsProcessAlive;
     private final Topology topology;
     private final Duration startTimeout;
@@ -147,10 +148,12 @@ public final class Tidings implements AutoCloseable {
         var subscriptions = new ArrayList<Subscription>(builder.subscriptions.values());
         if (sagaEngine != null) subscriptions.addAll(sagaEngine.subscriptions());
         this.consumers = Consumers.of(subscriptions, parts, builder.inboxRetention);
-        this.eventEngine = builder.eventEngine(new EventEngine.Parts(source, types, format, unitOfWork, environment));
+        this.eventEngine =
+                builder.eventEngine(new EventEngine.Parts(source, types, format, unitOfWork, watch, environment));
+        this.hasProjections = !builder.projections.isEmpty();
         // A simulated process has no JVM of its own.
-        this.keepsProcessAlive = environment.equals(Environment.system())
-                && (!subscriptions.isEmpty() || !builder.projections.isEmpty());
+        this.keepsProcessAlive =
+                environment.equals(Environment.system()) && (!subscriptions.isEmpty() || hasProjections);
         this.announcer = builder.announcer(subscriptions, plain, source);
         this.topology = consumers.topology().and(exchangesOf(types));
         var sources = new Sampler.Sources(
@@ -195,7 +198,7 @@ public final class Tidings implements AutoCloseable {
             if (relay != null) relay.start();
             if (sagaEngine != null) sagaEngine.start();
             consumers.start();
-            if (!consumers.states().isEmpty()) watch.start();
+            if (!consumers.states().isEmpty() || hasProjections) watch.start();
             sampler.start();
             retention.start();
             if (history != null) history.start();
@@ -359,7 +362,8 @@ public final class Tidings implements AutoCloseable {
 
     /**
      * Returns how many handlers have run for more than a minute, or continue after their
-     * timeout, for each queue that has any. The log shows where their threads are.
+     * timeout, for each queue that has any. A projection is listed as {@code projection:<name>}. The log shows where
+     * their threads are.
      */
     public Map<String, Integer> stuckHandlers() {
         return watch.stuck();

@@ -5,7 +5,9 @@ import dev.tidings.ConfigurationException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Code that follows the events of all streams and keeps a read model up to date. Add it with
@@ -29,6 +31,7 @@ public final class Projection {
     private final String family;
     private final Map<Class<?>, EventHandler<?>> handlers;
     private final Settings settings;
+    private final @Nullable Duration timeout;
 
     /**
      * The settings of a projection, as its setters explain them.
@@ -50,10 +53,12 @@ public final class Projection {
         }
     }
 
-    private Projection(String family, Map<Class<?>, EventHandler<?>> handlers, Settings settings) {
+    private Projection(
+            String family, Map<Class<?>, EventHandler<?>> handlers, Settings settings, @Nullable Duration timeout) {
         this.family = family;
         this.handlers = Map.copyOf(handlers);
         this.settings = settings;
+        this.timeout = timeout;
     }
 
     /**
@@ -74,7 +79,8 @@ public final class Projection {
                 name,
                 Map.of(),
                 new Settings(
-                        1, 1, false, Duration.ofSeconds(10), Backoff.exponential(Duration.ofMillis(100)), Map.of()));
+                        1, 1, false, Duration.ofSeconds(10), Backoff.exponential(Duration.ofMillis(100)), Map.of()),
+                null);
     }
 
     /**
@@ -87,7 +93,7 @@ public final class Projection {
         var all = new LinkedHashMap<>(handlers);
         if (all.put(type, handler) != null)
             throw new ConfigurationException("Projection " + name() + " handles " + type.getName() + " twice.");
-        return new Projection(family, all, settings);
+        return new Projection(family, all, settings, timeout);
     }
 
     /**
@@ -139,7 +145,8 @@ public final class Projection {
 
     /**
      * Sets how long the projection stays with an instance that has died. Default 10 s, at least 1 s. An instance that
-     * freezes, or a handler that runs no statement, loses its transaction after six times as long.
+     * freezes during a batch loses its transaction after six times as long. For slow handlers, see
+     * {@link #timeout(Duration)}.
      */
     public Projection lease(Duration lease) {
         return with(new Settings(
@@ -155,8 +162,30 @@ public final class Projection {
                 settings.version, settings.shards, settings.startsNow, settings.lease, backoff, settings.tables));
     }
 
+    /**
+     * Sets how long the handler of one event may run. After this time, Tidings rolls back its transaction, interrupts
+     * it, and counts the attempt as failed. Default: five minutes, or 30 times the lease if that is longer.
+     *
+     * <p>With this setting, the database allows the handler to run no statement for the whole time, and an instance
+     * that freezes during a batch keeps the projection a little longer than that. Without it, a handler that is silent
+     * for six times the lease loses its transaction once; its instance then allows the whole time.
+     *
+     * @param timeout positive, and at most a day
+     */
+    public Projection timeout(Duration timeout) {
+        if (!timeout.isPositive() || timeout.compareTo(Duration.ofDays(1)) > 0)
+            throw new ConfigurationException(
+                    "Projection " + name() + ": timeout must be positive and at most a day, not " + timeout + ".");
+        return new Projection(family, handlers, settings, timeout);
+    }
+
+    /** Returns the timeout of a handler; empty for the default. */
+    public Optional<Duration> timeout() {
+        return Optional.ofNullable(timeout);
+    }
+
     private Projection with(Settings changed) {
-        return new Projection(family, handlers, changed);
+        return new Projection(family, handlers, changed, timeout);
     }
 
     /** Returns the name with the version, such as {@code orders-by-customer.v2}. Version 1 has no suffix. */

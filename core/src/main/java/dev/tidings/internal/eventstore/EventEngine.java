@@ -4,6 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.PersonErased;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Environment;
@@ -33,7 +34,13 @@ public final class EventEngine {
     private final List<ProjectionRunner> runners = new ArrayList<>();
 
     /** The parts of the application that the event store uses. */
-    public record Parts(URI source, MessageTypes types, KeyedFormat format, UnitOfWork work, Environment environment) {}
+    public record Parts(
+            URI source,
+            MessageTypes types,
+            KeyedFormat format,
+            UnitOfWork work,
+            HandlerWatch watch,
+            Environment environment) {}
 
     private EventEngine(
             Store store,
@@ -78,6 +85,7 @@ public final class EventEngine {
                         store.projectionLog(),
                         codec,
                         parts.work(),
+                        parts.watch(),
                         parts.environment(),
                         new Semaphore(1)));
     }

@@ -1,5 +1,7 @@
 package dev.tidings.internal.eventstore;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.store.EventLog.EventRecord;
@@ -11,6 +13,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** The streams that a shard skips, because one of their events has failed on every attempt. For one thread. */
@@ -33,6 +36,10 @@ final class ParkedStreams {
     void read() {
         parked.clear();
         for (var each : log.parked(shard)) parked.put(each.stream().stream(), each);
+    }
+
+    Parked get(StreamId stream) {
+        return requireNonNull(parked.get(stream));
     }
 
     boolean contains(StreamId stream) {
@@ -69,8 +76,24 @@ final class ParkedStreams {
         log.beginRetry(transaction, shard, stream);
     }
 
-    void release(Connection transaction, StreamId stream) throws SQLException {
-        log.release(transaction, shard, stream);
-        parked.remove(stream);
+    /**
+     * Stores how far a retry has come. Any thread may call this.
+     *
+     * @param next the version with which the retry continues; empty if the stream is up to date
+     */
+    void storeProgress(Connection transaction, Parked before, OptionalLong next) throws SQLException {
+        if (next.isEmpty()) log.release(transaction, shard, before.stream().stream());
+        else log.park(transaction, shard, at(before.stream(), next.getAsLong()), before.awaited());
+    }
+
+    /** The transaction of {@link #storeProgress} has committed. */
+    void progressed(Parked before, OptionalLong next) {
+        var stream = before.stream().stream();
+        if (next.isEmpty()) parked.remove(stream);
+        else parked.put(stream, new Parked(at(before.stream(), next.getAsLong()), before.awaited(), 0));
+    }
+
+    private static ParkedStream at(ParkedStream left, long version) {
+        return new ParkedStream(left.stream(), version, left.why(), left.isRetryRequested());
     }
 }

@@ -9,6 +9,7 @@ import dev.tidings.eventstore.EventHandler;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StoredEvent;
 import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.HashMap;
@@ -36,24 +37,27 @@ final class ProjectionHandlers {
         return handlers.keySet();
     }
 
+    boolean handles(EventRecord event) {
+        return handlers.containsKey(event.content().type());
+    }
+
+    /** Returns the format that reads these events in this transaction. */
+    MessageFormat toRead(UnitOfWork.Batch batch, List<EventRecord> events) {
+        return codec.toRead(events, batch::connection);
+    }
+
     /**
-     * Calls the handlers. The messages that they publish have the event as their cause.
+     * Calls the handler of an event. The messages that it publishes have the event as their cause.
      *
-     * @throws NoHandlerException if only another version of the application handles one of the events. No handler has
-     *     run then
+     * @throws NoHandlerException if only another version of the application handles the event
      */
-    void apply(UnitOfWork.Batch batch, List<EventRecord> events) throws Exception {
-        for (var stored : events)
-            if (!handlers.containsKey(stored.content().type()))
-                throw new NoHandlerException(stored.content().type());
-        var reading = codec.toRead(events, batch::connection);
-        for (var stored : events) {
-            var event = codec.read(stored, reading);
-            batch.part(correlationOf(event.message()), tx -> {
-                handlerOf(stored).on(event(event), tx);
-                return null;
-            });
-        }
+    void apply(UnitOfWork.Batch batch, EventRecord stored, MessageFormat reading) throws Exception {
+        if (!handles(stored)) throw new NoHandlerException(stored.content().type());
+        var event = codec.read(stored, reading);
+        batch.part(correlationOf(event.message()), tx -> {
+            handlerOf(stored).on(event(event), tx);
+            return null;
+        });
     }
 
     private static Correlation correlationOf(Message<?> message) {

@@ -17,9 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The right of this instance to work on one shard of a projection. Each transaction locks the lease first, so an owner
- * that was replaced commits nothing. For one thread, except {@link #define}.
+ * that was replaced commits nothing. For one thread at a time, except {@link #define}.
  */
 final class ShardLease {
+
+    /** {@link ProjectionLog#hold} allows a transaction to be silent for so many leases. */
+    private static final int SILENT_LEASES = 6;
 
     private final Registration registration;
     private final Shard shard;
@@ -35,11 +38,15 @@ final class ShardLease {
     private long claimedAt;
     private long savedPosition;
 
+    /** The length of the lease that decides how long a transaction may be silent. */
+    private Duration lengthForSilence;
+
     ShardLease(Registration registration, Shard shard, Owner owner, Duration length, ProjectionRunner.Parts parts) {
         this.registration = registration;
         this.shard = shard;
         this.owner = owner;
         this.length = length;
+        this.lengthForSilence = length;
         this.log = parts.progress();
         this.unitOfWork = parts.work();
         this.environment = parts.environment();
@@ -74,6 +81,22 @@ final class ShardLease {
         defined();
         log.register(registration);
         isRegistered = true;
+    }
+
+    /** Returns the name of the shard in the log. */
+    String name() {
+        return shard.count() == 1 ? shard.projection() : shard.projection() + "#" + shard.number();
+    }
+
+    /** Returns how long a transaction may send no statement before the database takes this instance for frozen. */
+    Duration silence() {
+        return lengthForSilence.multipliedBy(SILENT_LEASES);
+    }
+
+    /** Allows further transactions to be silent for a little longer than this time. */
+    void allowSilence(Duration time) {
+        var needed = time.dividedBy(SILENT_LEASES - 1);
+        if (needed.compareTo(lengthForSilence) > 0) lengthForSilence = needed;
     }
 
     Duration renewal() {
@@ -123,25 +146,49 @@ final class ShardLease {
         log.claim(shard, owner, Duration.ZERO);
     }
 
-    /** Runs work that returns the new position, and stores this position in the same transaction. */
-    long advance(Work<Long> work) throws Exception {
-        long reached = inTransaction((batch, permit) -> {
-            long position = work.in(batch, permit);
-            log.advance(batch.connection(), shard, position);
-            return position;
-        });
-        savedPosition = reached;
-        return reached;
+    /** Stores a position in a transaction that holds the shard, and returns it. */
+    long store(Connection transaction, long position) throws SQLException {
+        log.advance(transaction, shard, position);
+        return position;
+    }
+
+    /** The transaction that stores this position has committed. */
+    void stored(long position) {
+        savedPosition = position;
     }
 
     <R> R inTransaction(Work<R> work) throws Exception {
+        return inTransaction(unitOfWork, work);
+    }
+
+    /**
+     * Nobody can claim the shard during the transaction. After slow work, the commit extends the lease, so that this
+     * instance still has the shard afterwards.
+     */
+    <R> R inTransaction(UnitOfWork transactions, Work<R> work) throws Exception {
         var held = requireNonNull(current);
-        return unitOfWork.callAll(batch -> {
-            var permit = log.hold(batch.connection(), held);
+        var toHold = withLength(held, lengthForSilence);
+        long expected = savedPosition;
+        long halfOver = claimedAt + length.dividedBy(2).toNanos();
+        return transactions.callAll(batch -> {
+            var permit = log.hold(batch.connection(), toHold);
             // The position differs if an earlier commit took effect but threw an exception, for example in Spring.
-            if (permit == null || permit.position() != savedPosition) throw new LostException();
+            if (permit == null || permit.position() != expected) throw new LostException();
             batch.setMuted(!permit.isLive());
-            return work.in(batch, permit);
+            R result = work.in(batch, permit);
+            if (environment.nanoTime() - halfOver >= 0) log.extend(batch.connection(), held);
+            return result;
         });
+    }
+
+    private static Lease withLength(Lease lease, Duration length) {
+        return new Lease(
+                lease.shard(),
+                lease.owner(),
+                lease.epoch(),
+                lease.position(),
+                length,
+                lease.hasOwnerDied(),
+                lease.definition());
     }
 }

@@ -32,7 +32,7 @@ public final class HandlerCall {
     }
 
     /** Starts the time again, for the next message of a batch. */
-    void continueWith(Object message) {
+    public void continueWith(Object message) {
         watched.continueWith(message);
         if (clock != null) clock.start();
     }

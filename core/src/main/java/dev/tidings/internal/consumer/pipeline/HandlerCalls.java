@@ -28,6 +28,7 @@ public final class HandlerCalls {
     private final UnitOfWork unitOfWork;
     private final HandlerWatch watch;
     private final @Nullable Duration timeout;
+    private final @Nullable Duration stuckAfter;
     private final Environment environment;
     private final AtomicInteger overdue = new AtomicInteger();
 
@@ -42,7 +43,22 @@ public final class HandlerCalls {
         this.unitOfWork = unitOfWork;
         this.watch = watch;
         this.timeout = timeout;
+        this.stuckAfter = timeout;
         this.environment = environment;
+    }
+
+    private HandlerCalls(HandlerCalls calls) {
+        this.queue = calls.queue;
+        this.unitOfWork = calls.unitOfWork;
+        this.watch = calls.watch;
+        this.timeout = calls.timeout;
+        this.stuckAfter = null;
+        this.environment = calls.environment;
+    }
+
+    /** Returns calls whose handlers count as stuck after the usual time. For a timeout that nobody has chosen. */
+    public HandlerCalls reportingBeforeTimeout() {
+        return new HandlerCalls(this);
     }
 
     /** Work that begins its transactions through the call. */
@@ -109,7 +125,7 @@ public final class HandlerCalls {
 
         @SuppressWarnings("CatchingUnchecked") // the caller throws it
         private void work() {
-            try (var mine = watch.begin(queue, subject, timeout)) {
+            try (var mine = watch.begin(queue, subject, stuckAfter)) {
                 watched = mine;
                 value = runHere(work, new HandlerCall(unitOfWork, mine, clock));
             } catch (Throwable e) {

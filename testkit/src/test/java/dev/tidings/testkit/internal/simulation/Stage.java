@@ -16,6 +16,7 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.MessageFormat;
@@ -264,6 +265,10 @@ final class Stage {
 
         Map<String, Integer> stuckHandlers() {
             return requireNonNull(tidings).stuckHandlers();
+        }
+
+        EventStore events() {
+            return requireNonNull(tidings).events();
         }
 
         boolean hasStopped() {

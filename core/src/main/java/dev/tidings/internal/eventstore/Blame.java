@@ -1,0 +1,45 @@
+package dev.tidings.internal.eventstore;
+
+import dev.tidings.UnavailableException;
+import dev.tidings.spi.DatabaseOutage;
+
+/** Tells the failures that an event has caused from those of the database. For one thread. */
+final class Blame {
+
+    /**
+     * Deadlocks and locks that are not granted are rarely an event's fault. With the pauses, this number takes a
+     * quarter of an hour.
+     */
+    private static final int MOST_CONFLICTS = 100;
+
+    /**
+     * After an outage, the next batch succeeds. If the connection ends at the same event each time, its handler is
+     * probably silent for longer than the database or the network allows.
+     */
+    private static final int MOST_CUT_OFFS = 3;
+
+    private String subject = "";
+    private int conflicts;
+    private int cutOffs;
+
+    /**
+     * Returns if the failure counts for the events of the batch, and otherwise throws it.
+     *
+     * @param start identifies the start of the batch; the counts begin again at another start
+     */
+    void require(String start, TimedBatches.FailedException failed) throws Exception {
+        if (!start.equals(subject)) {
+            subject = start;
+            conflicts = 0;
+            cutOffs = 0;
+        }
+        if (!(failed.failure() instanceof Exception failure)) return;
+        if (failed.isCutOff()) {
+            if (++cutOffs < MOST_CUT_OFFS) throw failure;
+            return;
+        }
+        if (DatabaseOutage.asUnavailable(failure) instanceof UnavailableException unavailable) throw unavailable;
+        boolean isConflict = DatabaseOutage.isConflict(failure) || DatabaseOutage.isLockTimeout(failure);
+        if (isConflict && ++conflicts < MOST_CONFLICTS) throw failure;
+    }
+}
