@@ -16,6 +16,8 @@ import java.util.random.RandomGenerator;
  * @param failing share of events that a projection cannot handle at first
  * @param broken share of events that a projection cannot handle until a person helps
  * @param open the longest time that a transaction stays open after its append
+ * @param slow share of events whose handler takes seconds, often longer than the lease
+ * @param stubborn share of events whose handler fails late or hangs until a person helps
  */
 record EventPlan(
         int instances,
@@ -28,7 +30,9 @@ record EventPlan(
         double closing,
         double failing,
         double broken,
-        Duration open) {
+        Duration open,
+        double slow,
+        double stubborn) {
 
     static EventPlan drawn(RandomGenerator random) {
         return new EventPlan(
@@ -42,6 +46,8 @@ record EventPlan(
                 random.nextInt(3) > 0 ? 0 : 0.4,
                 random.nextInt(3) > 0 ? 0 : random.nextDouble(0.5),
                 random.nextInt(3) > 0 ? 0 : random.nextDouble(0.4),
-                Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(1, random.nextInt(4) > 0 ? 500 : 20_000)));
+                Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(1, random.nextInt(4) > 0 ? 500 : 20_000)),
+                random.nextInt(10) > 0 ? 0 : random.nextDouble(0.5),
+                random.nextInt(20) > 0 ? 0 : random.nextDouble(0.3));
     }
 }

@@ -6,9 +6,8 @@ import dev.tidings.Backoff;
 import dev.tidings.RelaySettings;
 import dev.tidings.Tidings;
 import dev.tidings.TidingsException;
-import dev.tidings.Transaction;
+import dev.tidings.eventstore.EventHandler;
 import dev.tidings.eventstore.Projection;
-import dev.tidings.eventstore.StoredEvent;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.testkit.internal.simulation.Entry.Credited;
@@ -16,9 +15,7 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
@@ -36,7 +33,6 @@ final class EventSchedule {
     private static final int MOST_STEPS = 400_000;
     private static final int MOST_RETRIES = 20;
     private static final int MOST_EVENTS = 1_000;
-    private static final int MOST_TRIES = 40;
 
     private static final RelaySettings RELAY =
             RelaySettings.DEFAULT.poll(Duration.ofMillis(200), Duration.ofSeconds(3));
@@ -55,10 +51,9 @@ final class EventSchedule {
     private final ReferenceFormat format = new ReferenceFormat();
     private final EventLedger ledger = new EventLedger();
     private final List<Service> services = new ArrayList<>();
-    private final Map<String, Integer> tries = new HashMap<>();
+    private final ProjectionFaults faults;
     private final int[] requested;
     private final boolean[] requesting;
-    private boolean healed;
 
     EventSchedule(long seed) {
         this(seed, Wiring.SOUND);
@@ -73,6 +68,7 @@ final class EventSchedule {
         this.seed = seed;
         this.wiring = wiring;
         this.plan = EventPlan.drawn(new SplittableRandom(~seed));
+        this.faults = new ProjectionFaults(seed, plan, ledger);
         this.simulation = new Simulation(seed);
         this.requested = new int[plan.instances()];
         this.requesting = new boolean[plan.instances()];
@@ -133,7 +129,7 @@ final class EventSchedule {
     private void calm() {
         chances.end();
         store.end();
-        healed = true;
+        faults.heal();
         for (int retries = 0; !isOver(); retries++) {
             boolean rests = simulation.run(() -> isOver() || hasParked(), MOST_STEPS, LONGEST_CALM);
             if (!rests || retries > MOST_RETRIES) {
@@ -183,7 +179,7 @@ final class EventSchedule {
     private void retryParked() {
         for (var each : store.primary().projections().list())
             for (var parked : each.parked()) {
-                if (plan.broken() == 0) ledger.violated(each.name() + " parked " + parked + " for no reason");
+                faults.parked(each.name(), parked.stream(), parked.why());
                 store.store().projections().retry(each.name(), parked.stream());
             }
     }
@@ -279,12 +275,13 @@ final class EventSchedule {
             process = started;
             builder.types(Applied.class, Entry.class).relay(RELAY);
             for (int i = 0; i < plan.projections(); i++) {
-                var projection = Projection.named("p" + i).retry(BACKOFF);
+                var projection = Projection.named("p" + i).retry(BACKOFF).timeout(ProjectionFaults.TIMEOUT);
                 var name = projection.name();
-                builder.project(
-                        i == 0
-                                ? projection.on(Entry.class, (event, tx) -> apply(name, event, tx))
-                                : projection.on(Credited.class, (event, tx) -> apply(name, event, tx)));
+                EventHandler<Entry> handler = (event, tx) -> {
+                    tx.publish(new Applied(name, event.stream().id(), event.version()));
+                    faults.strike(started, name, event, tx);
+                };
+                builder.project(i == 0 ? projection.on(Entry.class, handler) : projection.on(Credited.class, handler));
             }
         }
 
@@ -327,16 +324,5 @@ final class EventSchedule {
     private static final class Undone extends RuntimeException {
 
         private static final long serialVersionUID = 1;
-    }
-
-    private void apply(String projection, StoredEvent<? extends Entry> event, Transaction tx) {
-        tx.publish(new Applied(projection, event.stream().id(), event.version()));
-        if (healed) return;
-        var key = projection + " " + event.position();
-        int tried = tries.merge(key, 1, Integer::sum);
-        if (tried > MOST_TRIES) ledger.violated(key + " was tried " + tried + " times");
-        double lot = new SplittableRandom(seed + key.hashCode()).nextDouble();
-        if (lot < plan.broken()) throw new IllegalStateException("broken");
-        if (lot < plan.broken() + plan.failing() && tried <= 2) throw new IllegalStateException("not the first time");
     }
 }

@@ -134,6 +134,11 @@ public final class SimulatedStore extends ForwardingStore {
         };
     }
 
+    /** Returns an object that is the same for all views of one transaction. */
+    static Object transactionOf(Connection connection) throws SQLException {
+        return of(connection);
+    }
+
     private static Stepping of(Connection transaction) throws SQLException {
         return transaction.unwrap(Stepping.class);
     }
