@@ -8,6 +8,7 @@ import dev.tidings.spi.store.EventLog.Page;
 import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.ProjectionLog.Lease;
 import dev.tidings.spi.store.ProjectionLog.Parked;
+import dev.tidings.spi.store.ProjectionLog.Permit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -73,7 +74,7 @@ enum PlantedEventBug implements Wiring {
         public ProjectionLog projections(ProjectionLog sound) {
             return PortStub.of(ProjectionLog.class, sound, (method, real) -> {
                 var answer = real.call();
-                if (!method.equals("hold")) return answer;
+                if (!method.equals("hold") || answer != null) return answer;
                 var lease = real.argument(1, Lease.class);
                 // No epoch fits while another transaction holds the shard.
                 for (long epoch = 1; answer == null && epoch <= lease.epoch() + 100; epoch++) {
@@ -87,7 +88,10 @@ enum PlantedEventBug implements Wiring {
                             lease.definition());
                     answer = real.call();
                 }
-                return answer;
+                // The position of the new owner would tell the old one, too.
+                return answer instanceof Permit permit
+                        ? new Permit(lease.position(), permit.isLive(), permit.upTo())
+                        : null;
             });
         }
     },
