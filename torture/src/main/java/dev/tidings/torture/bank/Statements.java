@@ -26,6 +26,9 @@ final class Statements {
     private static final Duration SLOW = Duration.ofMillis(300);
     private static final Duration BEYOND_THE_LEASE = Duration.ofSeconds(11);
 
+    /** The default of five minutes is longer than the patience of a run. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
     private final DataSource forCounting;
 
     Statements(DataSource forCounting) {
@@ -43,6 +46,7 @@ final class Statements {
     Projection projection() {
         return Projection.named(NAME)
                 .shards(2)
+                .timeout(TIMEOUT)
                 .on(TransferAccepted.class, Statements::list)
                 .on(Obstacle.class, this::overcome);
     }
