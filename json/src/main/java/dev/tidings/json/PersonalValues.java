@@ -153,7 +153,7 @@ final class PersonalValues extends NopAnnotationIntrospector {
         }
 
         private static boolean isErased(JsonParser parser) {
-            return parser.currentToken() == JsonToken.VALUE_STRING && PersonalCipher.isEncrypted(parser.getString());
+            return parser.currentToken() == JsonToken.VALUE_STRING && MarkedTexts.isEncrypted(parser.getString());
         }
 
         private @Nullable Object erased(DeserializationContext context) {

@@ -20,6 +20,7 @@ final class StrictBinding {
         var builder = mapper.rebuild();
         refuseConversions(builder);
         keepTimesAndNames(builder);
+        builder.addModule(new SimpleModule("tidings-marked-texts").setSerializerModifier(new MarkedTexts()));
         return builder.deactivateDefaultTyping()
                 .annotationIntrospector(AnnotationIntrospector.pair(
                         new DeclaredNulls(),

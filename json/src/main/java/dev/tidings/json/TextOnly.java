@@ -1,7 +1,6 @@
 package dev.tidings.json;
 
 import dev.tidings.Personal;
-import dev.tidings.spi.PersonalCipher;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
@@ -23,6 +22,6 @@ final class TextOnly extends StdScalarDeserializer<String> {
         if (parser.currentToken() != JsonToken.VALUE_STRING)
             context.reportWrongTokenException(this, JsonToken.VALUE_STRING, "a text is a JSON string");
         var text = parser.getString();
-        return PersonalCipher.isEncrypted(text) ? Personal.ERASED : text;
+        return MarkedTexts.isEncrypted(text) ? Personal.ERASED : MarkedTexts.read(text);
     }
 }

@@ -1,0 +1,72 @@
+package dev.tidings.json;
+
+import static dev.tidings.spi.PersonalCipher.MARK;
+
+import java.util.regex.Pattern;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.jdk.StringSerializer;
+import tools.jackson.databind.ser.std.StdScalarSerializer;
+
+/**
+ * Tells encrypted values from texts of the application that begin with the same mark. Most such texts cannot be mistaken
+ * and are written as they are. The others get a tilde after the mark.
+ */
+final class MarkedTexts extends ValueSerializerModifier {
+
+    private static final long serialVersionUID = 1;
+
+    /** Base64 whose first byte is a version from 1 to 3. */
+    private static final Pattern ENCRYPTED = Pattern.compile(MARK + "A[Q-Za-z0-9_-][\\w-]*");
+
+    private static final String ESCAPED = MARK + "~";
+
+    static boolean isEncrypted(String written) {
+        return written.startsWith(MARK) && ENCRYPTED.matcher(written).matches();
+    }
+
+    /** Returns the text of the application for a written one that is not encrypted. */
+    static String read(String written) {
+        return written.startsWith(ESCAPED) ? MARK + written.substring(ESCAPED.length()) : written;
+    }
+
+    private static String written(String text) {
+        return isEncrypted(text) || text.startsWith(ESCAPED) ? ESCAPED + text.substring(MARK.length()) : text;
+    }
+
+    /** Leaves a serializer of the application alone. */
+    @Override
+    public ValueSerializer<?> modifySerializer(
+            SerializationConfig config, BeanDescription.Supplier data, ValueSerializer<?> usual) {
+        return usual instanceof StringSerializer ? new Escaping() : usual;
+    }
+
+    private static final class Escaping extends StdScalarSerializer<String> {
+
+        Escaping() {
+            super(String.class);
+        }
+
+        @Override
+        public boolean isEmpty(SerializationContext context, String text) {
+            return text.isEmpty();
+        }
+
+        @Override
+        public void serialize(String text, JsonGenerator json, SerializationContext context) {
+            json.writeString(written(text));
+        }
+
+        /** A text never has a type id. */
+        @Override
+        public void serializeWithType(
+                String text, JsonGenerator json, SerializationContext context, TypeSerializer type) {
+            serialize(text, json, context);
+        }
+    }
+}
