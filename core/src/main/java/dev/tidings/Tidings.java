@@ -12,6 +12,7 @@ import dev.tidings.internal.background.KeepAlive;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
 import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.monitoring.AgeBudgets;
 import dev.tidings.internal.monitoring.HandlerWatch;
@@ -307,7 +308,7 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public DeadLetters deadLetters() {
-        return storeOf("Dead letters").deadLetters();
+        return RecordedDeadLetters.encrypting(storeOf("Dead letters").deadLetters(), format);
     }
 
     /**

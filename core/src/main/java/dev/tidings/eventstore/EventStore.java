@@ -79,7 +79,8 @@ public interface EventStore {
     /**
      * Deletes the key of a person. After the commit, nobody can read the
      * {@linkplain dev.tidings.Personal personal data} that was written about them. Each projection gets a
-     * {@link PersonErased}. Later data gets a new key.
+     * {@link PersonErased}. Later data gets a new key. But if this handler or transaction has read the person's data,
+     * all that it writes about them afterwards is erased too.
      *
      * @param person the person's id, as in the records
      * @return false if there is no personal data about this person

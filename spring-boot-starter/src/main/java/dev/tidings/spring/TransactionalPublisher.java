@@ -6,6 +6,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Publisher;
 import dev.tidings.ScheduledMessage;
 import dev.tidings.Transaction;
+import dev.tidings.internal.personal.UsedKeys;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Spring's. Without a transaction, it publishes straight to the broker if there is no outbox, and refuses if there is
  * one. Thread-safe.
  */
-final class TransactionalPublisher implements Transaction {
+final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
 
     private static final String NO_TRANSACTION =
             ": this thread has no transaction that can write, so the message cannot be stored. ";
@@ -79,6 +80,11 @@ final class TransactionalPublisher implements Transaction {
     public Connection connection() {
         var handlers = transactionOfHandler();
         return (handlers == null ? transactionOfSpring("connection") : handlers).connection();
+    }
+
+    @Override
+    public @Nullable UsedKeys usedKeys() {
+        return PendingUntilCommit.ofThread() instanceof UsedKeys.Holder held ? held.usedKeys() : null;
     }
 
     /** Returns null outside a handler, and in another transaction than the handler's. */

@@ -8,11 +8,14 @@ import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.personal.CorrectedBody;
+import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.spi.store.DeadLetterRecords;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Lists, replays and discards the dead letters of a store, in short transactions. Thread-safe. */
 public final class RecordedDeadLetters implements DeadLetters {
@@ -20,13 +23,22 @@ public final class RecordedDeadLetters implements DeadLetters {
     private static final int DISCARDS_IN_ONE = 500;
 
     private final DeadLetterRecords records;
+    private final Function<CorrectedBody, byte[]> toStore;
 
-    private RecordedDeadLetters(DeadLetterRecords records) {
+    private RecordedDeadLetters(DeadLetterRecords records, Function<CorrectedBody, byte[]> toStore) {
         this.records = records;
+        this.toStore = toStore;
     }
 
     public static RecordedDeadLetters of(DeadLetterRecords records) {
-        return new RecordedDeadLetters(requireNonNull(records, "records"));
+        return new RecordedDeadLetters(requireNonNull(records, "records"), CorrectedBody::requireEncrypted);
+    }
+
+    /** Returns dead letters that encrypt the personal data in a corrected body, instead of refusing it. */
+    public static DeadLetters encrypting(DeadLetters letters, KeyedFormat format) {
+        return letters instanceof RecordedDeadLetters recorded
+                ? new RecordedDeadLetters(recorded.records, format::encrypted)
+                : letters;
     }
 
     @Override
@@ -61,7 +73,10 @@ public final class RecordedDeadLetters implements DeadLetters {
 
     @Override
     public boolean replay(long id, byte[] body) {
-        return ask(() -> records.replay(id, body, UUID.randomUUID()));
+        var letter = find(id);
+        if (letter.isEmpty()) return false;
+        var stored = toStore.apply(new CorrectedBody(letter.get().body(), body));
+        return ask(() -> records.replay(id, stored, UUID.randomUUID()));
     }
 
     @Override

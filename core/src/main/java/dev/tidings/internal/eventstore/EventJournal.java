@@ -13,6 +13,7 @@ import dev.tidings.eventstore.StreamAppend;
 import dev.tidings.eventstore.StreamConflictException;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
@@ -97,7 +98,7 @@ final class EventJournal implements EventStore {
         if (events.isEmpty() || events.size() > MOST_EVENTS)
             throw new IllegalArgumentException(
                     "An append to " + stream + " has 1 to " + MOST_EVENTS + " events, not " + events.size() + ".");
-        var contents = codec.write(events, tx);
+        var contents = UsedKeys.in(tx, () -> codec.write(events, tx));
         var result = DatabaseOutage.ask(() -> {
             parts.before().run(tx.connection());
             return log.append(tx.connection(), new Append(id, stream, expected, contents));
@@ -149,13 +150,13 @@ final class EventJournal implements EventStore {
 
     @Override
     public <C, S, E> List<E> handle(Transaction tx, Decider<C, S, E> decider, StreamId stream, C command) {
-        return decisions.decide(tx, decider, stream, command);
+        return UsedKeys.in(tx, () -> decisions.decide(tx, decider, stream, command));
     }
 
     @Override
     public <C, S, E> List<E> handle(
             Transaction tx, Decider<C, S, E> decider, Boundary<? extends E> boundary, StreamId stream, C command) {
-        return decisions.decide(tx, decider, boundary, stream, command);
+        return UsedKeys.in(tx, () -> decisions.decide(tx, decider, boundary, stream, command));
     }
 
     @Override
@@ -164,8 +165,10 @@ final class EventJournal implements EventStore {
             parts.before().run(tx.connection());
             return parts.store().personalKeys().erase(tx.connection(), person);
         });
-        if (erased) parts.after().run();
-        return erased;
+        if (!erased) return false;
+        UsedKeys.of(tx).erased(person);
+        parts.after().run();
+        return true;
     }
 
     @Override

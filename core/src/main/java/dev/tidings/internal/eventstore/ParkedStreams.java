@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.ProjectionLog.Parked;
@@ -65,7 +66,9 @@ final class ParkedStreams {
 
     void park(Connection transaction, StreamId stream, long version, Throwable failure) throws SQLException {
         var awaited = failure instanceof NoHandlerException missing ? missing.type() : null;
-        var text = awaited == null ? failure.toString() : String.valueOf(failure.getMessage());
+        var text = awaited == null
+                ? HiddenTexts.without(failure, failure.toString())
+                : String.valueOf(failure.getMessage());
         var reason = text.length() > LONGEST_REASON ? text.substring(0, LONGEST_REASON) : text;
         var left = new ParkedStream(stream, version, reason, false);
         log.park(transaction, shard, left, awaited);

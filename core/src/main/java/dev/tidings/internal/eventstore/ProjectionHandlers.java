@@ -8,8 +8,8 @@ import dev.tidings.Message;
 import dev.tidings.eventstore.EventHandler;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StoredEvent;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
-import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.HashMap;
@@ -41,22 +41,22 @@ final class ProjectionHandlers {
         return handlers.containsKey(event.content().type());
     }
 
-    /** Returns the format that reads these events in this transaction. */
-    MessageFormat toRead(UnitOfWork.Batch batch, List<EventRecord> events) {
-        return codec.toRead(events, batch::connection);
-    }
-
     /**
      * Calls the handler of an event. The messages that it publishes have the event as their cause.
      *
      * @throws NoHandlerException if only another version of the application handles the event
      */
-    void apply(UnitOfWork.Batch batch, EventRecord stored, MessageFormat reading) throws Exception {
+    void apply(UnitOfWork.Batch batch, EventRecord stored) throws Exception {
         if (!handles(stored)) throw new NoHandlerException(stored.content().type());
-        var event = codec.read(stored, reading);
-        batch.part(correlationOf(event.message()), tx -> {
+        new UsedKeys().during(() -> handle(batch, stored));
+    }
+
+    /** Fetches the keys for each event, because a person may be erased while earlier handlers run. */
+    private StoredEvent<?> handle(UnitOfWork.Batch batch, EventRecord stored) throws Exception {
+        var event = codec.read(stored, codec.toRead(List.of(stored), batch::connection));
+        return batch.part(correlationOf(event.message()), tx -> {
             handlerOf(stored).on(event(event), tx);
-            return null;
+            return event;
         });
     }
 

@@ -175,13 +175,12 @@ final class TimedBatches {
         int apply(List<EventRecord> events) throws Exception {
             if (events.isEmpty()) return 0;
             trace.hasEvents = true;
-            var reading = handlers.toRead(transaction, events);
             int handled = 0;
             for (var event : events) {
                 if (handled > 0 && (isOver() || !handlers.handles(event))) break;
                 call.continueWith(new Handling(event));
                 trace.event = event;
-                handlers.apply(transaction, event, reading);
+                handlers.apply(transaction, event);
                 handled++;
             }
             call.continueWith("the end of a batch"); // throws after the timeout

@@ -41,7 +41,9 @@ final class KeyedCipher implements PersonalCipher {
         if (value == null || key == null) return null;
         if (!neighbours.contains(key.person())) throw misplaced(member);
         try {
-            return new String(AesGcm.decrypt(key.key(), value.ciphertext(), context(key.person(), member)), UTF_8);
+            var plain = new String(AesGcm.decrypt(key.key(), value.ciphertext(), context(key.person(), member)), UTF_8);
+            UsedKeys.ofThread().decrypted(plain);
+            return plain;
         } catch (AEADBadTagException e) {
             throw misplaced(member);
         }

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the encryption of personal data to the format of an application. Each call reads the keys from the database, in
- * its transaction if there is one. Erasures and rollbacks therefore take effect at once. Thread-safe, except for the
- * results of {@link #in} and {@link #reading}.
+ * its transaction if there is one. Erasures and rollbacks therefore take effect at once. Only running work keeps its
+ * {@link UsedKeys} for writing. Thread-safe, except for the results of {@link #in} and {@link #reading}.
  */
 public final class KeyedFormat implements MessageFormat {
 
@@ -37,8 +38,10 @@ public final class KeyedFormat implements MessageFormat {
     /** The keys for writing that this call has used, by person. */
     private final Map<String, PersonKey> used = new HashMap<>();
 
-    /** A format with the keys of {@link #reading}. Null if each call fetches its keys. */
-    private final @Nullable MessageFormat reader;
+    /** Has the keys of {@link #reading}. Null if each call fetches its keys. */
+    private final @Nullable Reader reader;
+
+    private record Reader(MessageFormat format, boolean lacksKey) {}
 
     private record Keys(PersonalKeys stored, MasterKeys masters) {}
 
@@ -46,7 +49,7 @@ public final class KeyedFormat implements MessageFormat {
             MessageFormat format,
             @Nullable Keys keys,
             @Nullable Supplier<Connection> transaction,
-            @Nullable MessageFormat reader) {
+            @Nullable Reader reader) {
         this.format = format;
         this.keys = keys;
         this.transaction = transaction;
@@ -91,6 +94,31 @@ public final class KeyedFormat implements MessageFormat {
         return new KeyedFormat(format, keys, transaction, reader(keys, ids));
     }
 
+    /** Returns whether the data of {@link #reading} has a value whose key is erased, or was never here. */
+    public boolean lacksKey() {
+        return reader != null && reader.lacksKey();
+    }
+
+    /**
+     * Checks, after a wait, that no person is erased whose data the running work has read.
+     *
+     * @throws dev.tidings.StoreException as a conflict, so that the message is read again
+     */
+    public static void requireNoErasure(MessageFormat format, Supplier<Connection> transaction) {
+        if (!(format instanceof KeyedFormat keyed) || keyed.keys == null) return;
+        var stored = keyed.keys.stored();
+        var ids = UsedKeys.ofThread().ids();
+        if (ids.isEmpty()) return;
+        if (DatabaseOutage.ask(() -> stored.named(transaction.get(), ids)).size() < ids.size())
+            throw UsedKeys.erasedMeanwhile();
+    }
+
+    /** Returns the corrected body of a dead letter with its personal data encrypted, or refuses it. */
+    public byte[] encrypted(CorrectedBody body) {
+        var using = keys;
+        return body.encrypted(ids -> using == null ? Map.of() : fetched(using, ids));
+    }
+
     @Override
     public Encoded encode(Message<?> message) {
         return toWrite(message.data().getClass()).encode(message);
@@ -114,12 +142,16 @@ public final class KeyedFormat implements MessageFormat {
                             + " has personal data. Publish it in a transaction, which reads the key of the person: tx.publish(…).");
         var using = keys;
         return format.encrypting(new KeyedCipher(
-                person -> used.computeIfAbsent(person, name -> keyOf(name, using, connection.get())), Map.of()));
+                person -> used.computeIfAbsent(person, name -> keyOf(name, using, connection)), Map.of()));
     }
 
-    private static PersonKey keyOf(String person, Keys keys, Connection connection) {
-        var proposed = keys.masters().newKey(person);
-        return keys.masters().unwrap(DatabaseOutage.ask(() -> keys.stored().keyOf(connection, proposed)));
+    private static PersonKey keyOf(String person, Keys keys, Supplier<Connection> connection) {
+        return UsedKeys.ofThread().toWrite(person, () -> {
+            var proposed = keys.masters().newKey(person);
+            var stored = DatabaseOutage.ask(() -> keys.stored().keyOf(connection.get(), proposed));
+            return new UsedKeys.Current(
+                    keys.masters().unwrap(stored), stored.id().equals(proposed.id()));
+        });
     }
 
     /** Fetches no keys if there are no types, because only the envelope is read then. */
@@ -141,12 +173,15 @@ public final class KeyedFormat implements MessageFormat {
 
     private MessageFormat toRead(String data) {
         if (keys == null) return format;
-        return reader != null ? reader : reader(keys, EncryptedValue.keysIn(data));
+        return (reader != null ? reader : reader(keys, EncryptedValue.keysIn(data))).format();
     }
 
-    private MessageFormat reader(Keys keys, Collection<UUID> ids) {
+    private Reader reader(Keys keys, Set<UUID> ids) {
         var found = ids.isEmpty() ? Map.<UUID, PersonKey>of() : fetched(keys, ids);
-        return found.isEmpty() ? format : format.encrypting(new KeyedCipher(KeyedFormat::neverWritten, found));
+        if (found.isEmpty()) return new Reader(format, !ids.isEmpty());
+        found.values().forEach(UsedKeys.ofThread()::read);
+        var cipher = new KeyedCipher(KeyedFormat::neverWritten, found);
+        return new Reader(format.encrypting(cipher), found.size() < ids.size());
     }
 
     private static PersonKey neverWritten(String person) {

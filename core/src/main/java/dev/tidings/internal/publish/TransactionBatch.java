@@ -3,6 +3,7 @@ package dev.tidings.internal.publish;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.ScheduledMessage;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.WorkThread;
 import dev.tidings.spi.store.PendingMessage;
@@ -15,13 +16,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Collects the messages of one transaction and hands them to a {@link PublishStrategy}. Not thread-safe. */
-final class TransactionBatch implements PendingBatch {
+final class TransactionBatch implements PendingBatch, UsedKeys.Holder {
 
     private final MessageFactory factory;
     private final PublishStrategy strategy;
     private final Supplier<Connection> connection;
     private final List<PendingMessage> waiting = new ArrayList<>();
     private final List<PendingMessage> gone = new ArrayList<>();
+    private final UsedKeys usedKeys;
     private Runnable before = () -> {};
     private boolean released;
     private boolean ended;
@@ -31,6 +33,12 @@ final class TransactionBatch implements PendingBatch {
         this.factory = factory;
         this.strategy = strategy;
         this.connection = connection;
+        this.usedKeys = new UsedKeys(connection instanceof JoinedConnection);
+    }
+
+    @Override
+    public UsedKeys usedKeys() {
+        return usedKeys;
     }
 
     @Override
@@ -38,7 +46,7 @@ final class TransactionBatch implements PendingBatch {
         requireNotEnded();
         strategy.requireRoom();
         var message = factory.message(event, options);
-        hold(factory.pending(List.of(message), connection));
+        hold(pending(List.of(message)));
         return message;
     }
 
@@ -48,7 +56,7 @@ final class TransactionBatch implements PendingBatch {
         strategy.requireRoom();
         var each = MessageFactory.forEach(options);
         var all = events.stream().map(event -> factory.message(event, each)).toList();
-        hold(factory.pending(all, connection));
+        hold(pending(all));
         return all;
     }
 
@@ -68,8 +76,7 @@ final class TransactionBatch implements PendingBatch {
         requireNotEnded();
         var stored = due.truncatedTo(ChronoUnit.MICROS);
         var message = factory.scheduled(event, stored, options);
-        if (!isMuted)
-            strategy.schedule(factory.pending(List.of(message), connection).getFirst(), stored, connection);
+        if (!isMuted) strategy.schedule(pending(List.of(message)).getFirst(), stored, connection);
         return new ScheduledMessage<>(message, stored);
     }
 
@@ -128,6 +135,10 @@ final class TransactionBatch implements PendingBatch {
     @Override
     public void removeAfter(int size) {
         if (waiting.size() > size) waiting.subList(size, waiting.size()).clear();
+    }
+
+    private List<PendingMessage> pending(List<? extends Message<? extends Record>> messages) {
+        return UsedKeys.in(this, () -> factory.pending(messages, connection));
     }
 
     private void requireNotEnded() {

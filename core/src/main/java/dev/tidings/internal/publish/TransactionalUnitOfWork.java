@@ -1,6 +1,7 @@
 package dev.tidings.internal.publish;
 
 import dev.tidings.Correlation;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.Transactions.Begun;
@@ -85,7 +86,7 @@ final class TransactionalUnitOfWork implements UnitOfWork {
         public <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception {
             int before = held.size();
             try {
-                return new OpenTransaction(held, transaction, correlation).run(work);
+                return UsedKeys.in(held, () -> new OpenTransaction(held, transaction, correlation).run(work));
             } catch (Exception | Error e) {
                 held.removeAfter(before);
                 throw e;

@@ -7,6 +7,7 @@ import dev.tidings.Transaction;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.OtherVersionException;
+import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEvent.Sent;
@@ -190,8 +191,10 @@ final class SagaProcess<S extends Record> {
     @Nullable
     SagaInstance<S> advance(KeptSaga kept, SagaEvent event, String what, String messageId, Transaction tx)
             throws Exception {
+        var before = instance(kept, tx);
+        KeyedFormat.requireNoErasure(parts.format(), tx::connection); // the reply has waited for the lock and the state
         var cause = new Cause(event, what, messageId, parts.clock().now());
-        return advance(kept, instance(kept, tx), cause, parts.store()::change, tx);
+        return advance(kept, before, cause, parts.store()::change, tx);
     }
 
     /**

@@ -19,7 +19,7 @@ public final class LogText {
     /** Returns the message of a failure, or its class if it has none. */
     public static String of(Throwable failure) {
         var message = messageOf(failure);
-        return of(message == null ? failure.getClass().getName() : message);
+        return of(message == null ? failure.getClass().getName() : HiddenTexts.without(failure, message));
     }
 
     @SuppressWarnings("CatchingUnchecked") // an exception's own getMessage may throw anything

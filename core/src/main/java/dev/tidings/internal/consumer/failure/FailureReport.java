@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer.failure;
 import dev.tidings.RetryAfter;
 import dev.tidings.internal.consumer.pipeline.Attempt;
 import dev.tidings.internal.consumer.pipeline.OtherVersionException;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;
 import java.io.PrintWriter;
@@ -52,7 +53,7 @@ final class FailureReport {
         try {
             var out = new StringWriter();
             cause.printStackTrace(new PrintWriter(out));
-            var stack = out.toString();
+            var stack = HiddenTexts.without(cause, out.toString());
             return stack.length() <= LONGEST_STACK ? stack : stack.substring(0, LONGEST_STACK);
         } catch (Throwable e) {
             return "its stack cannot be printed";

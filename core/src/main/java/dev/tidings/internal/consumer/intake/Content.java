@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param message without its data if there is a failure; null if not even the envelope could be read
  * @param failure null if all of the message could be read
+ * @param isPersonal whether the message has decrypted data, which an erasure outdates
  */
 public record Content(
-        @Nullable Message<?> message, @Nullable Throwable failure) {}
+        @Nullable Message<?> message, @Nullable Throwable failure, boolean isPersonal) {
+
+    Content(@Nullable Message<?> message, @Nullable Throwable failure) {
+        this(message, failure, false);
+    }
+}

@@ -1,10 +1,15 @@
 package dev.tidings.internal.consumer.intake;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.Message;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.UnhandledMessage;
+import java.sql.Connection;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A message to handle now: the broker delivered it, or it came back from the store. Used by one thread at a time. */
@@ -80,6 +85,17 @@ public abstract sealed class InboundMessage {
         if (isHandedOut) content = null;
         isHandedOut = true;
         return content();
+    }
+
+    /**
+     * Returns the message for a handler that begins now. Personal data is decrypted again, because the person may have
+     * been erased while the message waited. Any thread may call this.
+     *
+     * @param read the content for this attempt, without a failure
+     * @param transaction gives the connection for the keys; null to take one from the pool
+     */
+    public final Message<?> forHandler(Content read, @Nullable Supplier<Connection> transaction) {
+        return read.isPersonal() ? reader.readAgain(incoming(), transaction) : requireNonNull(read.message());
     }
 
     /** Returns the message as the store keeps it. */

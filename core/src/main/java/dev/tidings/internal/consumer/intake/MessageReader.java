@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Limits;
 import dev.tidings.Message;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
@@ -10,8 +11,10 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.InboxKey;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the messages of one queue. Thread-safe. */
@@ -47,6 +50,15 @@ public final class MessageReader {
         }
     }
 
+    /**
+     * Decodes a message that was readable before, with the keys that exist now.
+     *
+     * @param transaction gives the connection for the keys; null to take one from the pool
+     */
+    Message<?> readAgain(IncomingMessage incoming, @Nullable Supplier<Connection> transaction) {
+        return (transaction == null ? format : format.in(transaction)).decode(incoming, types);
+    }
+
     /** A body that is too large is never parsed. */
     private void requireSize(int size) {
         if (size > limits.maxBytes())
@@ -56,7 +68,9 @@ public final class MessageReader {
 
     private Content decode(IncomingMessage incoming) {
         try {
-            return new Content(format.decode(incoming, types), null);
+            var keys = new UsedKeys();
+            var message = keys.during(() -> format.decode(incoming, types));
+            return new Content(message, null, !keys.isEmpty());
         } catch (UnknownTypeException e) {
             return new Content(e.envelope(), e);
         } catch (InvalidMessageException e) {

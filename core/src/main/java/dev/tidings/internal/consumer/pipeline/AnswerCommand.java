@@ -8,6 +8,7 @@ import dev.tidings.MessageHandler;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
+import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.InvalidMessageException;
@@ -52,6 +53,7 @@ final class AnswerCommand<C, R> implements MessageHandler<C> {
             return;
         }
         var entry = answers.open(tx.connection(), address.saga(), address.step());
+        KeyedFormat.requireNoErasure(format, tx::connection); // the lock may have taken long
         if (address.undoes()) undo(message, address, entry, tx);
         else act(message, address, entry, tx);
     }

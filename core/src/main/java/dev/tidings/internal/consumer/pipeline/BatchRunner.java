@@ -5,9 +5,11 @@ import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
+import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.monitoring.MessageTracing;
@@ -48,7 +50,7 @@ public final class BatchRunner {
         this.report = report;
     }
 
-    private record Item(InboundMessage inbound, Message<?> message) {}
+    private record Item(InboundMessage inbound, Content content, Message<?> message) {}
 
     /** @return the messages that took effect */
     @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not leave the others unsettled
@@ -80,7 +82,8 @@ public final class BatchRunner {
         for (var inbound : messages) {
             if (inbound.claim() != null || inbound.redelivered()) continue;
             var content = inbound.contentForAttempt();
-            if (content.message() != null && content.failure() == null) plain.add(new Item(inbound, content.message()));
+            if (content.message() != null && content.failure() == null)
+                plain.add(new Item(inbound, content, content.message()));
         }
         return plain;
     }
@@ -91,9 +94,7 @@ public final class BatchRunner {
             call.continueWith(item.message());
             var savepoint = batch.goesBackToSavepoints() ? batch.connection().setSavepoint() : null;
             try {
-                batch.part(
-                        item.message().correlation(),
-                        part -> LogContext.around(item.message(), () -> handle(item.message(), part)));
+                new UsedKeys().during(() -> handle(item, batch));
                 done.add(item);
             } catch (InterruptedException e) {
                 throw e;
@@ -108,6 +109,11 @@ public final class BatchRunner {
                         batch.connection(), done.stream().map(Item::message).toList()))
             throw new HandledMeanwhileException();
         return done;
+    }
+
+    private Message<?> handle(Item item, UnitOfWork.Batch batch) throws Exception {
+        var message = item.inbound().forHandler(item.content(), batch::connection);
+        return batch.part(message.correlation(), part -> LogContext.around(message, () -> handle(message, part)));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record

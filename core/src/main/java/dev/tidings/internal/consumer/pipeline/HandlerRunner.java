@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.internal.consumer.intake.Admission;
+import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
@@ -14,7 +16,6 @@ import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
 import dev.tidings.spi.store.Failure;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the handler of a message in a transaction, unless the message took effect before. Thread-safe. */
 public final class HandlerRunner {
@@ -43,12 +44,11 @@ public final class HandlerRunner {
         var content = attempt.message().contentForAttempt();
         var message = content.message();
         if (message == null) throw thrown(requireNonNull(content.failure()));
-        return LogContext.around(
-                message, () -> receiver.inTurn(message, () -> run(attempt, message, content.failure())));
+        return LogContext.around(message, () -> receiver.inTurn(message, () -> run(attempt, message, content)));
     }
 
-    /** @param unreadable null if all of the message could be read */
-    private AttemptOutcome run(Attempt attempt, Message<?> message, @Nullable Throwable unreadable) throws Exception {
+    private AttemptOutcome run(Attempt attempt, Message<?> message, Content content) throws Exception {
+        var unreadable = content.failure();
         return switch (admit(attempt, message)) {
             case Admission.Handle() -> {
                 if (unreadable != null) throw thrown(unreadable);
@@ -56,8 +56,9 @@ public final class HandlerRunner {
                 yield calls.run(
                         message,
                         call -> Thread.currentThread().equals(caller)
-                                ? trace(attempt, message, call.unitOfWork())
-                                : LogContext.around(message, () -> trace(attempt, message, call.unitOfWork())));
+                                ? trace(attempt, message, content, call.unitOfWork())
+                                : LogContext.around(
+                                        message, () -> trace(attempt, message, content, call.unitOfWork())));
             }
             case Admission.Duplicate() -> DUPLICATE;
             case Admission.Skip() -> SKIPPED;
@@ -75,35 +76,46 @@ public final class HandlerRunner {
         }
     }
 
-    private AttemptOutcome trace(Attempt attempt, Message<?> message, UnitOfWork unitOfWork) throws Exception {
-        if (tracing.equals(MessageTracing.NONE)) return handle(attempt, message, unitOfWork);
+    private AttemptOutcome trace(Attempt attempt, Message<?> message, Content content, UnitOfWork unitOfWork)
+            throws Exception {
+        if (tracing.equals(MessageTracing.NONE)) return handle(attempt, message, content, unitOfWork);
         boolean stored = attempt.message().claim() != null;
         var handled = new HandledMessages(queue, List.of(message), attempt.number(), stored);
-        return tracing.handle(handled, () -> handle(attempt, message, unitOfWork));
+        return tracing.handle(handled, () -> handle(attempt, message, content, unitOfWork));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
-    private <T> AttemptOutcome handle(Attempt attempt, Message<T> message, UnitOfWork unitOfWork) throws Exception {
+    private <T> AttemptOutcome handle(Attempt attempt, Message<T> message, Content content, UnitOfWork unitOfWork)
+            throws Exception {
         var bound = handlers.of(message);
         var intent = (MessageHandler<T>) bound.intent();
         var handler = (MessageHandler<T>) bound.handler().by(attempt.permit());
         try {
-            if (intent != null)
-                unitOfWork.call(message.correlation(), tx -> {
-                    intent.on(message, tx);
-                    return message;
-                });
-            unitOfWork.call(message.correlation(), tx -> {
-                handler.on(message, tx);
+            if (intent != null) call(intent, attempt, content, unitOfWork);
+            MessageHandler<T> once = (current, tx) -> {
+                handler.on(current, tx);
                 receiver.remember(tx, attempt.message(), message);
-                return message;
-            });
+            };
+            call(once, attempt, content, unitOfWork);
         } catch (HandledMeanwhileException e) {
             receiver.skipDuplicate(attempt.message(), message);
             return DUPLICATE;
         }
         receiver.committed(message);
         return HANDLED;
+    }
+
+    /** Fetches the keys before the transaction, so that a handler without SQL holds no connection while it runs. */
+    @SuppressWarnings("unchecked") // the same body gives the same record
+    private static <T> void call(MessageHandler<T> handler, Attempt attempt, Content content, UnitOfWork unitOfWork)
+            throws Exception {
+        new UsedKeys().during(() -> {
+            var message = (Message<T>) attempt.message().forHandler(content, null);
+            return unitOfWork.call(message.correlation(), tx -> {
+                handler.on(message, tx);
+                return message;
+            });
+        });
     }
 
     private static Exception thrown(Throwable failure) {

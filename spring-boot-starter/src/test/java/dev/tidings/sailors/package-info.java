@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tidings.sailors;
+
+import org.jspecify.annotations.NullMarked;
