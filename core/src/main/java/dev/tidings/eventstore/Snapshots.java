@@ -2,7 +2,7 @@ package dev.tidings.eventstore;
 
 /**
  * Settings for the snapshots of long streams. With them, a {@link Decider} reads only the events since the last
- * snapshot.
+ * snapshot. A snapshot is a cache: if the state does not read back equal, the decider reads all events.
  *
  * @param state the record of the state. If its components change, old snapshots are ignored. Mark personal components
  *     with {@link dev.tidings.Personal}

@@ -2,20 +2,27 @@ package dev.tidings.internal.eventstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tidings.Personal;
 import dev.tidings.eventstore.Snapshots;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /** A fingerprint of a state's record: the names and types of its components, and of the records and enums in them. */
 final class StateShape {
 
     private static final int BYTES = 12;
+    private static final Set<Class<?>> NAMES = Set.of(String.class, UUID.class, Integer.class, Long.class);
 
     private final StringBuilder text = new StringBuilder();
     private final Set<Class<?>> seen = new HashSet<>();
@@ -26,6 +33,7 @@ final class StateShape {
         var shape = new StateShape();
         shape.add(snapshots.state());
         shape.text.append(snapshots.revision());
+        shape.addRisks(snapshots.state(), new HashSet<>());
         return shape.fingerprint();
     }
 
@@ -41,6 +49,50 @@ final class StateShape {
             }
         if (known.isEnum()) text.append(Arrays.toString(known.getEnumConstants()));
         if (known.isSealed()) for (var permitted : known.getPermittedSubclasses()) add(permitted);
+    }
+
+    /**
+     * Adds the marks of personal data, so that a new mark ends the use of plain snapshots. Also adds the types that
+     * release 9e1fd961 stored with a loss. Any other state keeps its snapshots from that release.
+     */
+    private void addRisks(Type type, Set<Type> visited) {
+        if (!visited.add(type)) return;
+        switch (type) {
+            case ParameterizedType generic -> {
+                var arguments = generic.getActualTypeArguments();
+                if (generic.getRawType() instanceof Class<?> raw
+                        && Map.class.isAssignableFrom(raw)
+                        && !isName(arguments[0])) text.append(" keys");
+                addRisks(generic.getRawType(), visited);
+                for (var argument : arguments) addRisks(argument, visited);
+            }
+            case WildcardType wildcard -> addRisks(wildcard.getUpperBounds()[0], visited);
+            case GenericArrayType array -> addRisks(array.getGenericComponentType(), visited);
+            case Class<?> known -> addRisksOf(known, visited);
+            default -> {}
+        }
+    }
+
+    private void addRisksOf(Class<?> type, Set<Type> visited) {
+        if (type.equals(ZonedDateTime.class) || type.equals(Object.class)) text.append(" checked");
+        if (type.isArray()) addRisks(type.getComponentType(), visited);
+        if (type.isSealed()) for (var permitted : type.getPermittedSubclasses()) addRisks(permitted, visited);
+        if (!type.isRecord()) return;
+        for (var component : type.getRecordComponents()) {
+            var mark = component.getAnnotation(Personal.class);
+            if (mark != null)
+                text.append(" personal ")
+                        .append(type.getName())
+                        .append('.')
+                        .append(component.getName())
+                        .append(':')
+                        .append(mark.of());
+            addRisks(component.getGenericType(), visited);
+        }
+    }
+
+    private static boolean isName(Type key) {
+        return key instanceof Class<?> known && (known.isEnum() || NAMES.contains(known));
     }
 
     private String fingerprint() {

@@ -1,0 +1,35 @@
+package dev.tidings.internal.eventstore;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.Personal;
+import dev.tidings.eventstore.Snapshots;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** The fingerprint decides which stored snapshots stay in use. */
+class StateShapeTest {
+
+    record Plain(String id, String name) {}
+
+    record Marked(String id, @Personal(of = "id") String name) {}
+
+    @Test
+    void a_state_without_marks_keeps_its_stored_snapshots() throws NoSuchAlgorithmException {
+        assertThat(StateShape.of(new Snapshots<>(Plain.class, 1, 1))).isEqualTo(withoutMarks(Plain.class));
+    }
+
+    @Test
+    void a_new_mark_ends_the_use_of_plain_snapshots() throws NoSuchAlgorithmException {
+        assertThat(StateShape.of(new Snapshots<>(Marked.class, 1, 1))).isNotEqualTo(withoutMarks(Marked.class));
+    }
+
+    /** Returns the fingerprint that is stored for the record if none of its components is marked. */
+    private static String withoutMarks(Class<?> state) throws NoSuchAlgorithmException {
+        var text = state.getName() + " id:java.lang.String name:java.lang.String 1";
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, 12);
+    }
+}
