@@ -159,6 +159,20 @@ class DeadLetterCommandTest {
     }
 
     @Test
+    void an_edited_body_with_personal_data_in_plain_text_is_refused(Parts parts, @TempDir Path directory)
+            throws SQLException, IOException {
+        var encrypted = "{\"name\":\"tidings:personal:AQ" + "A".repeat(70) + "\"}";
+        var rows = UnhandledRows.fresh(parts).dead("a", "user.created", "X", encrypted);
+        var mended = Files.writeString(directory.resolve("mended.json"), "{\"name\":\"Grace\"}");
+
+        var refused = rows.run("dlq", "replay", "1", "--body", mended.toString());
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("\"name\" is personal data");
+        assertThat(rows.run("dlq", "show", "1", "--json").out()).doesNotContain("Grace");
+    }
+
+    @Test
     void a_discard_needs_a_reason_and_leaves_a_record(Parts parts) throws SQLException {
         var rows = three(parts);
 

@@ -117,7 +117,12 @@ final class ReplayDeadLetters implements Callable<Integer> {
 
     private int replay(StoreInspection inspected, UnhandledFilter filter, byte[] edited) {
         long id = requireNonNull(filter.ids()).iterator().next();
-        boolean done = inspected.deadLetters().replay(id, edited);
+        boolean done;
+        try {
+            done = inspected.deadLetters().replay(id, edited);
+        } catch (IllegalArgumentException e) { // personal data in plain text
+            throw store.wrong("--body: " + e.getMessage());
+        }
         return report(done ? 1 : 0, 0, false, filter);
     }
 
