@@ -44,7 +44,8 @@ public interface EventStore {
     void appendAll(Transaction tx, List<StreamAppend> appends);
 
     /**
-     * Returns committed events of a stream, ordered by version.
+     * Returns committed events of a stream, ordered by version. Returns fewer than the limit only at the end of the
+     * stream, so choose a limit whose events fit into the heap.
      *
      * @param after the last version of the previous page; 0 for the first page
      * @param limit 1 to 10,000

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only view of the event store, for operators' tools. Thread-safe. */
@@ -19,8 +20,8 @@ public final class EventInspection {
          where (? is null or type = ?) and (type, id) > (?, ?) and version > 0
          order by type, id limit ?""";
 
-    private static final String AFTER = """
-        select * from {schema}.event where position > ? and position <= ? order by position limit ?""";
+    private static final String AFTER = EventPages.ofSelect(
+            "select * from {schema}.event where position > ? and position <= ? order by position limit ?");
 
     private static final String NEWEST = "select {schema}.event_horizon()";
 
@@ -32,6 +33,8 @@ public final class EventInspection {
            and l.database = (select d.oid from pg_database d where d.datname = current_database())
            and l.classid::bigint >> 16 = '{schema}.event_position'::regclass::oid::bigint & 32767
          order by a.xact_start limit 1""";
+
+    private static final int AT_ONCE = 1_000;
 
     private final Database database;
     private final Schema schema;
@@ -93,17 +96,42 @@ public final class EventInspection {
     }
 
     /**
-     * Returns events of a stream by version.
+     * Returns events of a stream by version, up to the limit, whatever their size.
      *
      * @param after a version; 0 for the first page
      */
     public List<EventRecord> read(StreamId stream, long after, int limit) {
+        return filled((version, wanted) -> page(stream, version, wanted), EventRecord::version, after, limit);
+    }
+
+    /** Reads as {@link #read} does, but ends with the event that brings the data to {@link EventLog#PAGE_BYTES}. */
+    public List<EventRecord> page(StreamId stream, long after, int limit) {
         EventLog log = new PostgresEventLog(database, schema, new Sequences(schema));
         return log.read(stream, after, limit);
     }
 
-    /** Returns events of all streams after a position, up to {@link #newest()}. */
+    /** Returns events of all streams after a position, up to {@link #newest()} or the limit, whatever their size. */
     public List<EventRecord> after(long position, int limit) {
+        return filled(this::pageAfter, EventRecord::position, position, limit);
+    }
+
+    private interface Pages {
+        List<EventRecord> after(long place, int limit);
+    }
+
+    private static List<EventRecord> filled(Pages pages, ToLongFunction<EventRecord> place, long after, int limit) {
+        var all = new ArrayList<EventRecord>();
+        while (all.size() < limit) {
+            int wanted = Math.min(limit - all.size(), AT_ONCE);
+            var page = pages.after(all.isEmpty() ? after : place.applyAsLong(all.getLast()), wanted);
+            all.addAll(page);
+            if (EventLog.isLast(page, wanted)) break;
+        }
+        return all;
+    }
+
+    /** Reads as {@link #after} does, but ends with the event that brings the data to {@link EventLog#PAGE_BYTES}. */
+    public List<EventRecord> pageAfter(long position, int limit) {
         long newest = newest();
         return query(
                 AFTER,

@@ -41,7 +41,7 @@ final class PostgresEventLog implements EventLog {
 
     private static final String LOCK = "select from {schema}.event_stream where type = ? and id = ? for update";
 
-    private static final String READ_TAGGED = "select * from {schema}.event_read_tagged(?, ?, ?, ?, ?)";
+    private static final String READ_TAGGED = EventPages.ofFunction("{schema}.event_read_tagged(?, ?, ?, ?, ?)");
 
     private static final String STATE =
             "select version, state from {schema}.event_state where stream_type = ? and stream_id = ? and shape = ?";
@@ -51,11 +51,11 @@ final class PostgresEventLog implements EventLog {
         on conflict (stream_type, stream_id)
         do update set version = excluded.version, shape = excluded.shape, state = excluded.state""";
 
-    private static final String READ = "select * from {schema}.event_read(?, ?, ?, ?)";
+    private static final String READ = EventPages.ofFunction("{schema}.event_read(?, ?, ?, ?)");
 
     private static final String HORIZON = "select {schema}.event_horizon()";
 
-    private static final String NEXT = "select * from {schema}.event_next(?::text[], ?, ?, ?, ?, ?)";
+    private static final String NEXT = EventPages.ofFunction("{schema}.event_next(?::text[], ?, ?, ?, ?, ?)");
 
     private final Database database;
     private final Sequences sequences;
@@ -64,6 +64,7 @@ final class PostgresEventLog implements EventLog {
     private final String appendOne;
     private final String appendArraysOfOne;
     private final String read;
+    private final String readTagged;
     private final String horizon;
     private final String next;
 
@@ -75,6 +76,7 @@ final class PostgresEventLog implements EventLog {
         this.appendOne = schema.in(APPEND_ONE);
         this.appendArraysOfOne = schema.in(APPEND_ARRAYS_OF_ONE);
         this.read = schema.in(READ);
+        this.readTagged = schema.in(READ_TAGGED);
         this.horizon = schema.in(HORIZON);
         this.next = schema.in(NEXT);
     }
@@ -209,7 +211,7 @@ final class PostgresEventLog implements EventLog {
                 tags.add(tag);
                 items.add(i);
             }
-        try (var statement = transaction.prepareStatement(schema.in(READ_TAGGED))) {
+        try (var statement = transaction.prepareStatement(readTagged)) {
             statement.setArray(1, SqlArrays.of(transaction, "text", query.types(), type -> type));
             statement.setArray(2, SqlArrays.of(transaction, "text", tags, tag -> tag));
             statement.setArray(3, SqlArrays.of(transaction, "int4", items, item -> item));
@@ -255,7 +257,8 @@ final class PostgresEventLog implements EventLog {
             if (horizon <= after) return new Page(List.of(), after);
             var events = next(connection, after, horizon, types, shard, limit);
             return new Page(
-                    events, events.size() < limit ? horizon : events.getLast().position());
+                    events,
+                    EventLog.isLast(events, limit) ? horizon : events.getLast().position());
         });
     }
 

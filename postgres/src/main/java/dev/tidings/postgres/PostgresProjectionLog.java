@@ -76,10 +76,12 @@ final class PostgresProjectionLog implements ProjectionLog {
          where projection = ? and shard = ?
          order by stream_type, stream_id""";
 
+    /** Finds the event with {@code event_read}, whose plan stays good when the table grows. */
     private static final String HAS_APPLIED = """
-        select exists (select from {schema}.event e
+        select exists (select from (values (?::text, ?::text, ?::text, ?::bigint)) wanted (name, type, id, version)
+                        cross join {schema}.event_read(wanted.type, wanted.id, wanted.version - 1, 1) e
                          join {schema}.event_projection p on p.shard = {schema}.event_shard(e.stream_type, e.stream_id, p.shards)
-                        where p.name = ? and e.stream_type = ? and e.stream_id = ? and e.version = ? and p.position >= e.position
+                        where p.name = wanted.name and e.version = wanted.version and p.position >= e.position
                           and not exists (select from {schema}.event_parked l
                                            where l.projection = p.name and l.shard = p.shard and l.stream_type = e.stream_type
                                              and l.stream_id = e.stream_id and l.version <= e.version))""";

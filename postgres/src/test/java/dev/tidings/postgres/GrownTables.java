@@ -126,7 +126,7 @@ final class GrownTables {
 
     /** Drops the schemas of all tests. */
     static void dropAll(DataSource dataSource) throws SQLException {
-        for (var schema : new String[] {"grown", "large", "hinted", "held", "chain", "schedule", "sagas"})
+        for (var schema : new String[] {"grown", "large", "hinted", "held", "chain", "schedule", "sagas", "stream"})
             new GrownTables(dataSource, schema).execute("drop schema if exists {schema} cascade");
     }
 

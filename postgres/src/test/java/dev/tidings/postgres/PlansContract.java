@@ -65,12 +65,17 @@ interface PlansContract {
 
     private Stream<DynamicTest> measured(String schema, Map<String, PageCount.Work> statements, String tables)
             throws Exception {
+        return measured(schema, statements, tables, FEW_PAGES);
+    }
+
+    private Stream<DynamicTest> measured(
+            String schema, Map<String, PageCount.Work> statements, String tables, int limit) throws Exception {
         var pages = new PageCount(pool(), schema);
         var tests = new ArrayList<DynamicTest>();
         for (var statement : statements.entrySet()) {
             statement.getValue().run(); // the first run also sets the positions of later searches
             long read = pages.of(statement.getValue());
-            tests.add(readsFewerPages(statement.getKey() + ", " + tables, read, FEW_PAGES));
+            tests.add(readsFewerPages(statement.getKey() + ", " + tables, read, limit));
         }
         return tests.stream();
     }
@@ -103,6 +108,18 @@ interface PlansContract {
                 readsFewerPages("count backlogs", backlogs, 5 * Backlog.BOUND + FEW_PAGES),
                 readsFewerPages("retry recent failures", retry, FEW_PAGES),
                 readsFewerPages("claim ten of many due rows", claim, FEW_PAGES));
+    }
+
+    /** Plans are made for an empty stream. They are measured when it is long, with old statistics and with new ones. */
+    @TestFactory
+    default Stream<DynamicTest> the_length_of_a_stream_costs_nothing() throws Exception {
+        var tables = GrownTables.small(pool(), "stream");
+        var stream = new LongStream(pool(), "stream");
+        for (var statement : stream.statements().values()) for (int time = 0; time < 12; time++) statement.run();
+        stream.grow(tables);
+        var before = measured("stream", stream.statements(), "a stream that has grown", LongStream.FEW_PAGES);
+        tables.analyze();
+        return Stream.concat(before, measured("stream", stream.statements(), "a long stream", LongStream.FEW_PAGES));
     }
 
     private static DynamicTest readsFewerPages(String work, long read, int limit) {

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 /** Loads the state for a {@link Decider}, lets it decide, and appends the new events. Thread-safe. */
 final class Decisions {
 
-    private static final int LONGEST_PAGE = 10_000;
+    /** The store also ends a page at a size in bytes. The state is all that stays of a page. */
+    private static final int LONGEST_PAGE = 1_000;
 
     /** The names on the wire, by the type of the events. */
     private static final ClassValue<List<String>> NAMES = new ClassValue<>() {
@@ -87,7 +88,7 @@ final class Decisions {
             page = DatabaseOutage.ask(() -> log.read(tx.connection(), stream, after, LONGEST_PAGE));
             state = after(tx, decider, state, page);
             if (!page.isEmpty()) version = page.getLast().version();
-        } while (page.size() == LONGEST_PAGE);
+        } while (!EventLog.isLast(page, LONGEST_PAGE));
         return new Known<>(state, version, kept.version());
     }
 
@@ -106,7 +107,7 @@ final class Decisions {
             page = DatabaseOutage.ask(() -> log.readTagged(tx.connection(), query, after, LONGEST_PAGE));
             state = after(tx, decider, state, page);
             if (!page.isEmpty()) position = page.getLast().position();
-        } while (page.size() == LONGEST_PAGE);
+        } while (!EventLog.isLast(page, LONGEST_PAGE));
         var events = List.copyOf(decider.decide().apply(command, state));
         if (!events.isEmpty()) appending.append(tx, stream, ExpectedVersion.any(), records(events));
         return events;

@@ -24,6 +24,8 @@ import dev.tidings.spi.store.Store;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -34,6 +36,7 @@ final class EventJournal implements EventStore {
 
     private static final int MOST_EVENTS = 1_000;
     private static final int LONGEST_PAGE = 10_000;
+    private static final int READ_AT_ONCE = 1_000;
     private static final int LONGEST_APPEND_ID = 255;
     private static final int MOST_STREAMS = 100;
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(4);
@@ -116,11 +119,16 @@ final class EventJournal implements EventStore {
     public List<StoredEvent<?>> read(StreamId stream, long after, int limit) {
         if (limit < 1 || limit > LONGEST_PAGE)
             throw new IllegalArgumentException("A page has 1 to " + LONGEST_PAGE + " events, not " + limit + ".");
-        var events = log.read(stream, after, limit);
-        var reading = codec.toRead(events, null);
-        return events.stream()
-                .<StoredEvent<?>>map(event -> codec.read(event, reading))
-                .toList();
+        var events = new ArrayList<StoredEvent<?>>();
+        while (events.size() < limit) {
+            int wanted = Math.min(limit - events.size(), READ_AT_ONCE);
+            var page =
+                    log.read(stream, events.isEmpty() ? after : events.getLast().version(), wanted);
+            var reading = codec.toRead(page, null);
+            for (var event : page) events.add(codec.read(event, reading));
+            if (EventLog.isLast(page, wanted)) break;
+        }
+        return Collections.unmodifiableList(events);
     }
 
     @Override

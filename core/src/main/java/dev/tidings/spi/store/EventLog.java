@@ -10,8 +10,29 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The stored events of all streams. Thread-safe. */
+/**
+ * The stored events of all streams. Thread-safe.
+ *
+ * <p>Each read returns one page. A page ends at its limit, or with the event that brings its data to
+ * {@link #PAGE_BYTES}. So a short page need not be the last one: ask {@link #isLast}.
+ */
 public interface EventLog {
+
+    /** The size at which a page ends: 1 MiB of data, in UTF-8 and without compression. */
+    int PAGE_BYTES = 1 << 20;
+
+    /**
+     * Returns true if a page is too small to have ended early, so that no further read is needed. After false, the next
+     * page may be empty.
+     *
+     * @param limit the limit with which the page was read
+     */
+    static boolean isLast(List<EventRecord> page, int limit) {
+        if (page.size() >= limit) return false;
+        long characters = 0;
+        for (var event : page) characters += event.content().data().length();
+        return 4 * characters < PAGE_BYTES; // no encoding of a database needs more bytes for a character
+    }
 
     /**
      * Appends events in this transaction. Locks the stream until the transaction ends. Positions are drawn under this
@@ -20,14 +41,14 @@ public interface EventLog {
     Appended append(Connection transaction, Append append) throws SQLException;
 
     /**
-     * Returns events of a stream by version, as this connection sees them.
+     * Returns a page of a stream by version, as this connection sees them.
      *
      * @param after a version; 0 for the first page
      */
     List<EventRecord> read(Connection connection, StreamId stream, long after, int limit) throws SQLException;
 
     /**
-     * Returns committed events of a stream by version.
+     * Returns a page of the committed events of a stream, by version.
      *
      * @param after a version; 0 for the first page
      */
@@ -40,8 +61,8 @@ public interface EventLog {
     void lock(Connection transaction, StreamId stream) throws SQLException;
 
     /**
-     * Returns events with certain tags, by position. Waits for other transactions that have appended such events, and
-     * prevents further ones until this transaction ends.
+     * Returns a page of events with certain tags, by position. Waits for other transactions that have appended such
+     * events, and prevents further ones until this transaction ends.
      *
      * @param after a position; 0 for the first page
      * @throws IllegalStateException if the transaction is not READ COMMITTED: it would not see the events of the others

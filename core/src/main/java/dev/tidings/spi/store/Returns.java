@@ -15,7 +15,8 @@ public interface Returns {
 
     /**
      * Claims due messages of a queue, the longest waiting first. Each claim counts as an attempt. When the lease ends,
-     * the message is due again.
+     * the message is due again. A claim ends with the message that brings its bodies to 1 MiB, so more may be due after
+     * a short one.
      *
      * @param limit how many messages, not counting suspects
      * @param suspects how many messages that may have ended a process

@@ -32,7 +32,7 @@ public interface Schedule {
 
     /**
      * Moves due messages to the outbox, ordered by due time, then by the time of scheduling. If several instances call
-     * this, one does the work.
+     * this, one does the work. A move ends with the message that brings its bodies to 1 MiB.
      */
     Moved move(int limit) throws SQLException;
 

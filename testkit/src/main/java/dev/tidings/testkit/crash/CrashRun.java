@@ -166,9 +166,14 @@ final class CrashRun {
 
     private List<Record> appended() {
         var types = noting.types().all().stream().map(MessageType::name).toList();
-        return database.seen().events().next(0, types, MOST_EVENTS).events().stream()
-                .map(event -> noting.data(event.content().data()))
-                .toList();
+        var events = database.seen().events();
+        var appended = new ArrayList<Record>();
+        for (var page = events.next(0, types, MOST_EVENTS);
+                !page.events().isEmpty();
+                page = events.next(page.upTo(), types, MOST_EVENTS))
+            for (var event : page.events())
+                appended.add(noting.data(event.content().data()));
+        return appended;
     }
 
     /** Returns whether each saga has ended or waits for a person. */

@@ -8,7 +8,6 @@ import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -149,13 +148,12 @@ final class MemoryEvents implements EventLog {
             throws SQLException {
         return MemoryConnection.write(database, connection, transaction -> {
             lockTags(query.anyOf().stream().flatMap(Collection::stream), transaction);
-            return events.tailMap(after, false).values().stream()
+            var found = events.tailMap(after, false).values().stream()
                     .filter(event -> query.types().contains(event.content().type()))
                     .filter(event -> query.anyOf().stream()
                             .anyMatch(all -> event.content().tags().containsAll(all)))
-                    .filter(event -> isSeenBy(transaction, event))
-                    .limit(limit)
-                    .toList();
+                    .filter(event -> isSeenBy(transaction, event));
+            return MemoryPages.ofEvents(found, limit);
         });
     }
 
@@ -192,12 +190,11 @@ final class MemoryEvents implements EventLog {
 
     /** @param reader also sees its own uncommitted events; null for committed events only */
     private List<EventRecord> seenBy(@Nullable MemoryTransaction reader, StreamId stream, long after, int limit) {
-        return events.values().stream()
+        var found = events.values().stream()
                 .filter(event -> event.stream().equals(stream) && event.version() > after)
                 .filter(event -> isSeenBy(reader, event))
-                .sorted(comparingLong(EventRecord::version))
-                .limit(limit)
-                .toList();
+                .sorted(comparingLong(EventRecord::version));
+        return MemoryPages.ofEvents(found, limit);
     }
 
     private boolean isSeenBy(@Nullable MemoryTransaction reader, EventRecord event) {
@@ -221,11 +218,12 @@ final class MemoryEvents implements EventLog {
         try {
             long horizon = open.isEmpty() ? lastPosition : open.first() - 1;
             if (horizon <= after) return new Page(List.of(), after);
-            var next = new ArrayList<EventRecord>();
-            for (var event : events.subMap(after, false, horizon, true).values())
-                if (next.size() < limit && types.contains(event.content().type()) && isIn(shard, event))
-                    next.add(event);
-            return new Page(next, next.size() < limit ? horizon : next.getLast().position());
+            var found = events.subMap(after, false, horizon, true).values().stream()
+                    .filter(event -> types.contains(event.content().type()) && isIn(shard, event));
+            var next = MemoryPages.ofEvents(found, limit);
+            return new Page(
+                    next,
+                    EventLog.isLast(next, limit) ? horizon : next.getLast().position());
         } finally {
             database.unlock();
         }

@@ -114,11 +114,11 @@ final class MemorySchedule implements Schedule {
         database.lock();
         try {
             var now = database.now();
-            var due = entries.entrySet().stream()
+            var allDue = entries.entrySet().stream()
                     .filter(each -> !each.getValue().due().isAfter(now) && !cancelling.containsKey(each.getKey()))
-                    .sorted(comparing(each -> each.getValue().due()))
-                    .limit(limit)
-                    .toList();
+                    .sorted(comparing(each -> each.getValue().due()));
+            var due = MemoryPages.of(
+                    allDue, limit, each -> each.getValue().message().message().body().length);
             for (var each : due) {
                 entries.remove(each.getKey());
                 outbox.put(each.getValue().message());

@@ -148,11 +148,10 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         var due = retries(queue)
                 .filter(row -> row.isDue(now) && row.isSuspect() == suspects && !isSettling(row) && isFirst(row))
                 .sorted(comparing((MemoryUnhandledRow row) -> requireNonNull(row.dueAt))
-                        .thenComparingLong(row -> row.id))
-                .limit(limit)
-                .toList();
+                        .thenComparingLong(row -> row.id));
         var claims = new ArrayList<Claimed>();
-        for (var row : due) {
+        for (var row :
+                MemoryPages.of(due, limit, each -> each.current().incoming().body().length)) {
             row.claimedUntil(now.plus(lease));
             var key = row.message.key();
             boolean isHandled = key != null && handled.contains(MessageIdentity.of(key));

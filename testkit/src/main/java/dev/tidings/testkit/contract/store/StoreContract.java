@@ -35,6 +35,7 @@ public interface StoreContract
                 AppendsContract,
                 AppendIdsContract,
                 EventOrderContract,
+                PagesContract,
                 ProjectionsContract,
                 TagsContract,
                 ProjectionLeasesContract,

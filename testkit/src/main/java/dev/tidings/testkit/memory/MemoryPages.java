@@ -1,0 +1,30 @@
+package dev.tidings.testkit.memory;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tidings.spi.store.EventLog;
+import dev.tidings.spi.store.EventLog.EventRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** Pages that end where those of PostgreSQL end: at their limit, or with the row that brings them to their size. */
+final class MemoryPages {
+
+    private MemoryPages() {}
+
+    static List<EventRecord> ofEvents(Stream<EventRecord> events, int limit) {
+        return of(events, limit, event -> event.content().data().getBytes(UTF_8).length);
+    }
+
+    static <T> List<T> of(Stream<T> rows, int limit, ToIntFunction<T> bytesOf) {
+        var page = new ArrayList<T>();
+        long bytes = 0;
+        for (var each = rows.limit(limit).iterator(); bytes < EventLog.PAGE_BYTES && each.hasNext(); ) {
+            page.add(each.next());
+            bytes += bytesOf.applyAsInt(page.getLast());
+        }
+        return page;
+    }
+}
