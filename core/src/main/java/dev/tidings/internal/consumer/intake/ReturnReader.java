@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the messages of one queue back from the store when they are due. It claims up to twice the concurrency, and
- * renews the claims until the messages have ended. Thread-safe.
+ * Brings the messages of one queue back from the store when they are due. It claims up to twice the concurrency, or
+ * fewer if they are large, and renews the claims until the messages have ended. Thread-safe.
  */
 public final class ReturnReader {
 
@@ -52,6 +52,9 @@ public final class ReturnReader {
 
     /** Short enough to renew the claims in time. */
     private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(5);
+
+    /** With so many bytes of bodies in memory, further messages wait in the store. */
+    private static final long MOST_BYTES = 8 << 20;
 
     private final String queue;
     private final List<String> types;
@@ -244,7 +247,7 @@ public final class ReturnReader {
         retryAfterOutage();
         int free = gate.state() == State.CLOSED ? most - held.size() : probes();
         if (free == 0) return LONGEST_SLEEP; // a claim counts as an attempt
-        if (gate.state() == State.CLOSED && free < most / 2) {
+        if (gate.state() == State.CLOSED && (free < most / 2 || holdsTooMuch())) {
             mayHaveMore = true;
             return LONGEST_SLEEP;
         }
@@ -252,6 +255,14 @@ public final class ReturnReader {
         lacksProbe = due.claims().isEmpty() && gate.state() == State.HALF_OPEN;
         if (!due.claims().isEmpty()) return SHORTEST_SLEEP;
         return untilNext(due.untilNext());
+    }
+
+    /** A quarter of the concurrency is always allowed, so that one large message does not hold up all others. */
+    private boolean holdsTooMuch() {
+        if (held.size() < Math.max(2, most / 8)) return false;
+        long bytes = 0;
+        for (var claim : held.values()) bytes += claim.message().incoming().body().length;
+        return bytes >= MOST_BYTES;
     }
 
     private Returns.Due claim(int limit, Receiver receiver) throws SQLException {
