@@ -2,6 +2,7 @@ package dev.tidings.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.cli.text.JsonText;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +30,23 @@ class EventsCommandTest {
                 .containsSubsequence("order.placed", "{\"total\": 5}", "order.paid");
         assertThat(shop.run("events", "read", "order/4712").exitCode()).isEqualTo(3);
         assertThat(shop.run("events", "read", "4711").err()).contains("such as order/4711");
+    }
+
+    @Test
+    void large_events_are_shown_up_to_the_limit(Parts parts) throws SQLException {
+        var shop = shop(parts);
+        parts.execute("""
+            select %s.event_append_one('scan', '1', -1, 'e' || i, 's', 'scan.made', 'x:1.0.0', now(), 'c', null, repeat('x', 600000))
+              from generate_series(1, 5) i""".formatted(shop.schema()));
+
+        var json =
+                shop.run("events", "read", "scan/1", "--limit", "3", "--json").out();
+        var table = shop.run("events", "read", "scan/1").out();
+
+        assertThat(JsonText.parse(json).findValuesAsString("id")).containsExactly("e1", "e2", "e3");
+        assertThat(json.strip().equals(JsonText.indented(JsonText.parse(json)))).isTrue();
+        assertThat(table.lines().map(line -> line.substring(0, 1))).containsExactly("V", "1", "2", "3", "4", "5");
+        assertThat(shop.run("events", "tail").out().lines().count()).isEqualTo(7);
     }
 
     @Test

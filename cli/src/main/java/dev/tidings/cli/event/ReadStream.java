@@ -8,15 +8,19 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.node.ObjectNode;
 
 @Command(name = "read", description = "Shows the events of a stream with their data.", mixinStandardHelpOptions = true)
 final class ReadStream implements Callable<Integer> {
+
+    private static final int AT_ONCE = 1_000;
+    private static final String JSON_BEGIN = "{" + System.lineSeparator() + "  \"events\" : [";
+    private static final String JSON_END = " ]" + System.lineSeparator() + "}";
 
     @Mixin
     private final Store store;
@@ -48,12 +52,25 @@ final class ReadStream implements Callable<Integer> {
         return store.with(this::read);
     }
 
+    /** Prints page by page, because the events may not fit into the heap together. */
     private int read(StoreInspection inspected) {
-        var events = inspected.events().read(stream, after, limit);
-        if (json) store.print(JsonText.indented(json(events)));
-        else if (events.isEmpty()) store.complain(stream + " has no events after version " + after + ".");
-        else store.print(table(events));
-        return events.isEmpty() && after == 0 ? Exit.NOT_SO : Exit.DONE;
+        int printed = 0;
+        long version = after;
+        while (printed < limit && store.printed()) {
+            var page = inspected.events().page(stream, version, Math.min(limit - printed, AT_ONCE));
+            if (page.isEmpty()) break;
+            if (json) printJson(page, printed == 0);
+            else printTable(page, printed == 0);
+            printed += page.size();
+            version = page.getLast().version();
+        }
+        if (json) store.print((printed == 0 ? JSON_BEGIN : "") + JSON_END);
+        else if (printed == 0) store.complain(stream + " has no events after version " + after + ".");
+        return printed == 0 && after == 0 ? Exit.NOT_SO : Exit.DONE;
+    }
+
+    private void printTable(List<EventRecord> events, boolean isFirst) {
+        table(events).toString().lines().skip(isFirst ? 0 : 1).forEach(store::print);
     }
 
     private static Table table(List<EventRecord> events) {
@@ -67,10 +84,10 @@ final class ReadStream implements Callable<Integer> {
         return table;
     }
 
-    private static ObjectNode json(List<EventRecord> events) {
-        var root = JsonText.object();
-        var array = root.putArray("events");
-        for (var event : events) array.add(EventText.json(event));
-        return root;
+    private void printJson(List<EventRecord> events, boolean isFirst) {
+        var array = new StringJoiner(", ", isFirst ? JSON_BEGIN + " " : ", ", "");
+        for (var event : events)
+            array.add(JsonText.indented(EventText.json(event)).replace("\n", "\n  "));
+        store.printExactly(array.toString());
     }
 }

@@ -49,7 +49,7 @@ final class TailEvents implements Callable<Integer> {
         var events = inspected.events();
         long position = Math.max(0, events.newest() - last);
         while (store.printed()) {
-            var page = events.after(position, PAGE);
+            var page = events.pageAfter(position, PAGE);
             for (var event : page) store.print(json ? EventText.json(event) : line(event));
             if (!page.isEmpty()) position = page.getLast().position();
             else if (follow) TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
