@@ -20,8 +20,9 @@ public final class EventInspection {
          where (? is null or type = ?) and (type, id) > (?, ?) and version > 0
          order by type, id limit ?""";
 
-    private static final String AFTER = EventPages.ofSelect(
-            "select * from {schema}.event where position > ? and position <= ? order by position limit ?");
+    private static final String AFTER = EventPages.measured(
+            "(select * from {schema}.event where position > ? and position <= ? order by position limit ?)",
+            "position");
 
     private static final String NEWEST = "select {schema}.event_horizon()";
 
@@ -140,7 +141,7 @@ public final class EventInspection {
                     statement.setLong(2, newest);
                     statement.setInt(3, limit);
                 },
-                PostgresEventLog::event);
+                EventPages::event);
     }
 
     /** Returns the position up to which no further event can appear. */

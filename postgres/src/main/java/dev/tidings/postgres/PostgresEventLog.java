@@ -1,7 +1,5 @@
 package dev.tidings.postgres;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.store.EventLog;
@@ -9,7 +7,6 @@ import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
@@ -41,7 +38,7 @@ final class PostgresEventLog implements EventLog {
 
     private static final String LOCK = "select from {schema}.event_stream where type = ? and id = ? for update";
 
-    private static final String READ_TAGGED = EventPages.ofFunction("{schema}.event_read_tagged(?, ?, ?, ?, ?)");
+    private static final String READ_TAGGED = "{schema}.event_read_tagged(?, ?, ?, ?, ?)";
 
     private static final String STATE =
             "select version, state from {schema}.event_state where stream_type = ? and stream_id = ? and shape = ?";
@@ -51,11 +48,11 @@ final class PostgresEventLog implements EventLog {
         on conflict (stream_type, stream_id)
         do update set version = excluded.version, shape = excluded.shape, state = excluded.state""";
 
-    private static final String READ = EventPages.ofFunction("{schema}.event_read(?, ?, ?, ?)");
+    private static final String READ = "{schema}.event_read(?, ?, ?, ?)";
 
     private static final String HORIZON = "select {schema}.event_horizon()";
 
-    private static final String NEXT = EventPages.ofFunction("{schema}.event_next(?::text[], ?, ?, ?, ?, ?)");
+    private static final String NEXT = "{schema}.event_next(?::text[], ?, ?, ?, ?, ?)";
 
     private final Database database;
     private final Sequences sequences;
@@ -63,10 +60,10 @@ final class PostgresEventLog implements EventLog {
     private final String append;
     private final String appendOne;
     private final String appendArraysOfOne;
-    private final String read;
-    private final String readTagged;
+    private final EventPages ofStream;
+    private final EventPages ofTags;
     private final String horizon;
-    private final String next;
+    private final EventPages ofAll;
 
     PostgresEventLog(Database database, Schema schema, Sequences sequences) {
         this.database = database;
@@ -75,10 +72,10 @@ final class PostgresEventLog implements EventLog {
         this.append = schema.in(APPEND);
         this.appendOne = schema.in(APPEND_ONE);
         this.appendArraysOfOne = schema.in(APPEND_ARRAYS_OF_ONE);
-        this.read = schema.in(READ);
-        this.readTagged = schema.in(READ_TAGGED);
+        this.ofStream = new EventPages(schema.in(READ));
+        this.ofTags = new EventPages(schema.in(READ_TAGGED));
         this.horizon = schema.in(HORIZON);
-        this.next = schema.in(NEXT);
+        this.ofAll = new EventPages(schema.in(NEXT));
     }
 
     @Override
@@ -176,15 +173,11 @@ final class PostgresEventLog implements EventLog {
 
     @Override
     public List<EventRecord> read(Connection connection, StreamId stream, long after, int limit) throws SQLException {
-        try (var statement = connection.prepareStatement(read)) {
+        return ofStream.read(connection, limit, statement -> {
             statement.setString(1, stream.type());
             statement.setString(2, stream.id());
             statement.setLong(3, after);
-            statement.setInt(4, limit);
-            try (var rows = statement.executeQuery()) {
-                return events(rows);
-            }
-        }
+        });
     }
 
     @Override
@@ -211,15 +204,13 @@ final class PostgresEventLog implements EventLog {
                 tags.add(tag);
                 items.add(i);
             }
-        try (var statement = transaction.prepareStatement(readTagged)) {
-            statement.setArray(1, SqlArrays.of(transaction, "text", query.types(), type -> type));
-            statement.setArray(2, SqlArrays.of(transaction, "text", tags, tag -> tag));
-            statement.setArray(3, SqlArrays.of(transaction, "int4", items, item -> item));
-            statement.setLong(4, after);
-            statement.setInt(5, limit);
-            try (var rows = statement.executeQuery()) {
-                return events(rows);
-            }
+        try {
+            return ofTags.read(transaction, limit, statement -> {
+                statement.setArray(1, SqlArrays.of(transaction, "text", query.types(), type -> type));
+                statement.setArray(2, SqlArrays.of(transaction, "text", tags, tag -> tag));
+                statement.setArray(3, SqlArrays.of(transaction, "int4", items, item -> item));
+                statement.setLong(4, after);
+            });
         } catch (SQLFeatureNotSupportedException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }
@@ -273,39 +264,12 @@ final class PostgresEventLog implements EventLog {
     private List<EventRecord> next(
             Connection connection, long after, long horizon, Collection<String> types, Shard shard, int limit)
             throws SQLException {
-        try (var statement = connection.prepareStatement(next)) {
+        return ofAll.read(connection, limit, statement -> {
             statement.setArray(1, SqlArrays.of(connection, "text", types, type -> type));
             statement.setLong(2, after);
             statement.setLong(3, horizon);
             statement.setInt(4, shard.number());
             statement.setInt(5, shard.count());
-            statement.setInt(6, limit);
-            try (var rows = statement.executeQuery()) {
-                return events(rows);
-            }
-        }
-    }
-
-    private static List<EventRecord> events(ResultSet rows) throws SQLException {
-        var events = new ArrayList<EventRecord>();
-        while (rows.next()) events.add(event(rows));
-        return events;
-    }
-
-    static EventRecord event(ResultSet row) throws SQLException {
-        var content = new EventContent(
-                row.getString("id"),
-                row.getString("source"),
-                row.getString("type"),
-                row.getString("dataschema"),
-                requireNonNull(UnhandledColumns.time(row, "time")),
-                row.getString("correlation_id"),
-                row.getString("causation_id"),
-                row.getString("data"));
-        return new EventRecord(
-                new StreamId(row.getString("stream_type"), row.getString("stream_id")),
-                row.getLong("version"),
-                row.getLong("position"),
-                content);
+        });
     }
 }
