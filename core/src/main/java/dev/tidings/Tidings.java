@@ -115,6 +115,7 @@ public final class Tidings implements AutoCloseable {
         this.drainTimeout = builder.drainTimeout;
         this.failFast = builder.failFast;
         var types = builder.allTypes();
+        builder.requireTypesFit(plain, types);
         var store = builder.store;
         this.store = store;
         this.format = KeyedFormat.of(plain, store == null ? null : store.personalKeys(), builder.masterKeys, types);
@@ -757,6 +758,14 @@ public final class Tidings implements AutoCloseable {
             all.addAll(SagaEngine.published(sagas));
             for (var projection : projections) all.addAll(projection.handlers().keySet());
             return MessageTypes.of(all);
+        }
+
+        /** Subscriptions check their own types. */
+        private void requireTypesFit(MessageFormat format, MessageTypes all) {
+            format.requireWritable(all);
+            for (var projection : projections)
+                format.requireReadable(MessageTypes.of(projection.handlers().keySet()));
+            SagaEngine.states(sagas).forEach(format::requireStorable);
         }
 
         private static <T> T required(String name, @Nullable T value) {

@@ -13,7 +13,7 @@ public interface MessageFormat {
     /**
      * Writes a message with its attributes and data.
      *
-     * @throws IllegalArgumentException if {@link #decode} would refuse the result for its size or depth
+     * @throws IllegalArgumentException if {@link #decode} would refuse the result, or would return other data
      * @throws ConfigurationException if the class of the data cannot be written
      */
     Encoded encode(Message<?> message);
@@ -29,6 +29,7 @@ public interface MessageFormat {
     /**
      * Writes data without attributes, for a database.
      *
+     * @throws IllegalArgumentException if {@link #decodeData} would refuse the result, or would return other data
      * @throws ConfigurationException if the class of the data cannot be written
      */
     String encodeData(Record data);
@@ -56,6 +57,20 @@ public interface MessageFormat {
      * @throws ConfigurationException if no message can ever be read into one of the classes
      */
     default void requireReadable(MessageTypes types) {}
+
+    /**
+     * Checks that types can be written, before the first message is. Optional.
+     *
+     * @throws ConfigurationException if one of the classes would be written in a form that no program can read
+     */
+    default void requireWritable(MessageTypes types) {}
+
+    /**
+     * Checks a class for {@link #encodeData} and {@link #decodeData}, such as the state of a saga. Optional.
+     *
+     * @throws ConfigurationException if its values can never be read back
+     */
+    default void requireStorable(Class<? extends Record> dataClass) {}
 
     /**
      * Returns this format with upcasters, which change the data of older messages before it reads them.

@@ -30,7 +30,6 @@ import tools.jackson.databind.util.TokenBuffer;
 final class CloudEventsFormat implements MessageFormat {
 
     private static final String STRUCTURED = "application/cloudevents+json";
-    private static final int LONGEST_NUMBER = 1000;
 
     /** Stands for the empty body of a CloudEvent in binary mode. */
     private static final Utf8 NO_DATA = new Utf8(new byte[] {'{', '}'}, 0);
@@ -42,6 +41,7 @@ final class CloudEventsFormat implements MessageFormat {
     private final JsonFactory factory;
     private final EnvelopeWriter writer;
     private final Upcasting upcasting;
+    private final ReadBack readBack;
 
     CloudEventsFormat(JsonMapper mapper, Limits limits) {
         this(mapper, limits, Upcasting.NONE);
@@ -53,6 +53,7 @@ final class CloudEventsFormat implements MessageFormat {
         this.upcasting = plain.upcasting.decrypting(cipher);
         this.binding = plain.binding.encrypting(cipher);
         this.factory = plain.factory;
+        this.readBack = plain.readBack;
         this.writer = new EnvelopeWriter(factory, binding, limits);
     }
 
@@ -67,7 +68,7 @@ final class CloudEventsFormat implements MessageFormat {
                         .maxNestingDepth(limits.maxDepth())
                         .maxStringLength(limits.maxBytes())
                         .maxNameLength(limits.maxBytes())
-                        .maxNumberLength(LONGEST_NUMBER)
+                        .maxNumberLength(LongNumbers.MOST_DIGITS)
                         .build())
                 .streamWriteConstraints(StreamWriteConstraints.builder()
                         .maxNestingDepth(limits.maxDepth())
@@ -76,12 +77,15 @@ final class CloudEventsFormat implements MessageFormat {
                 // JSON between systems is UTF-8. Detection would also accept UTF-16 and UTF-32.
                 .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
                 .build();
+        this.readBack = new ReadBack(binding, factory);
         this.writer = new EnvelopeWriter(factory, binding, limits);
     }
 
     @Override
     public Encoded encode(Message<?> message) {
-        return new Encoded(STRUCTURED + "; charset=UTF-8", writer.write(message));
+        var body = writer.write(message);
+        if (message.data() instanceof Record data) readBack.requireMessage(message.type(), data, binding.encrypts());
+        return new Encoded(STRUCTURED + "; charset=UTF-8", body);
     }
 
     @Override
@@ -95,7 +99,9 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public String encodeData(Record data) {
-        return binding.text(data);
+        var text = binding.text(data);
+        readBack.requireStored(data, text, binding.encrypts());
+        return text;
     }
 
     @Override
@@ -111,7 +117,7 @@ final class CloudEventsFormat implements MessageFormat {
     }
 
     private <T extends Record> T upcasted(String text, Class<T> dataClass, String type, String dataschema) {
-        try (var parser = factory.createParser(ObjectReadContext.empty(), text)) {
+        try (var parser = StoredLimits.WIDE.createParser(ObjectReadContext.empty(), text)) {
             parser.nextToken();
             return binding.read(upcasted(parser, type, dataschema), dataClass, "$");
         } catch (JacksonException e) {
@@ -135,7 +141,17 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public void requireReadable(MessageTypes types) {
-        types.all().forEach(binding::requireReadable);
+        types.all().forEach(type -> binding.requireReadable(type.dataClass()));
+    }
+
+    @Override
+    public void requireWritable(MessageTypes types) {
+        types.all().forEach(type -> binding.requireWritable(type.dataClass()));
+    }
+
+    @Override
+    public void requireStorable(Class<? extends Record> dataClass) {
+        binding.requireReadable(dataClass);
     }
 
     private JsonParser parser(Utf8 body) {

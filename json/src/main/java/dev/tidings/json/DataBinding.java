@@ -1,10 +1,11 @@
 package dev.tidings.json;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.json.DataSurvey.Findings;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
-import dev.tidings.spi.MessageType;
 import dev.tidings.spi.PersonalCipher;
+import java.io.StringWriter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
@@ -23,37 +26,87 @@ import tools.jackson.databind.util.TokenBuffer;
 /** Jackson binding of the application's records. Thread-safe. */
 final class DataBinding {
 
+    private final Shared shared;
     private final JsonMapper mapper;
     private final @Nullable PersonalCipher cipher;
-    private final Map<Class<?>, ObjectReader> readers;
-    private final Map<Class<?>, ObjectWriter> writers;
 
-    DataBinding(JsonMapper mapper) {
-        this(StrictBinding.of(mapper), null, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+    /** The parts that do not depend on the cipher. */
+    private record Shared(
+            JsonMapper application,
+            JsonMapper mapper,
+            OwnForms ownForms,
+            StoredLimits limits,
+            Map<Class<?>, ObjectReader> readers,
+            Map<Class<?>, ObjectWriter> writers,
+            Map<Class<?>, Findings> findings) {
+
+        Shared(JsonMapper application, JsonMapper mapper) {
+            this(
+                    application,
+                    mapper,
+                    new OwnForms(application, mapper),
+                    new StoredLimits(mapper),
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>());
+        }
     }
 
-    private DataBinding(
-            JsonMapper mapper,
-            @Nullable PersonalCipher cipher,
-            Map<Class<?>, ObjectReader> readers,
-            Map<Class<?>, ObjectWriter> writers) {
-        this.mapper = mapper;
+    DataBinding(JsonMapper application) {
+        this(new Shared(application, StrictBinding.of(application, new PersonalValues())), null);
+    }
+
+    private DataBinding(Shared shared, @Nullable PersonalCipher cipher) {
+        this.shared = shared;
+        this.mapper = shared.mapper();
         this.cipher = cipher;
-        this.readers = readers;
-        this.writers = writers;
     }
 
     /** Returns a copy that encrypts personal data when it writes. */
     DataBinding encrypting(PersonalCipher with) {
-        return new DataBinding(mapper, with, readers, writers);
+        return new DataBinding(shared, with);
+    }
+
+    boolean encrypts() {
+        return cipher != null;
+    }
+
+    /** Returns a binding that treats personal data like any other. Its texts must never leave the process. */
+    DataBinding withoutPersonalMarks() {
+        var application = shared.application();
+        return new DataBinding(
+                new Shared(application, StrictBinding.of(application, AnnotationIntrospector.nopInstance())), null);
     }
 
     JsonMapper mapper() {
         return mapper;
     }
 
+    OwnForms ownForms() {
+        return shared.ownForms();
+    }
+
+    Findings findingsOn(Class<?> dataClass) {
+        var known = shared.findings().get(dataClass);
+        return known != null ? known : shared.findings().computeIfAbsent(dataClass, this::survey);
+    }
+
+    private Findings survey(Class<?> dataClass) {
+        return DataSurvey.of(dataClass, mapper, shared.ownForms(), new MapKeys(shared.application()));
+    }
+
+    /** @throws ConfigurationException if the keys of a map in the class have no text */
+    Findings requireWritable(Class<?> dataClass) {
+        var findings = findingsOn(dataClass);
+        if (findings.keyWithoutText() == null) return findings;
+        throw new ConfigurationException(
+                dataClass.getName() + " cannot be written as JSON: " + findings.keyWithoutText()
+                        + ", and a key must be a text. Use a List of entries, or give the key a @JsonValue and a @JsonCreator.");
+    }
+
     void write(JsonGenerator json, Object data) {
-        writerFor(data.getClass()).writeValue(json, data);
+        var mayHaveZones = requireWritable(data.getClass()).mayHaveZones();
+        writerFor(data.getClass()).writeValue(mayHaveZones ? Zones.noting(json) : json, data);
     }
 
     /**
@@ -67,13 +120,18 @@ final class DataBinding {
             throw new InvalidMessageException(Reason.INVALID_DATA, place + " is null");
         var around = levels(parser) - (parser.currentToken().isStructStart() ? 1 : 0);
         try {
-            T data = dataClass.cast(readerFor(dataClass).readValue(parser));
+            T data = dataClass.cast(bind(parser, dataClass));
             // A faulty deserializer must not turn the rest of the data into attributes.
             if (levels(parser) != around) throw Refusals.misread(dataClass, place);
             return data;
         } catch (DatabindException | InputCoercionException e) {
             throw Refusals.unfit(e, dataClass, place);
         }
+    }
+
+    private Object bind(JsonParser parser, Class<?> dataClass) {
+        var reader = readerFor(dataClass);
+        return findingsOn(dataClass).mayHaveZones() ? Zones.read(reader, parser) : reader.readValue(parser);
     }
 
     <T extends Record> T read(TokenBuffer tokens, Class<T> dataClass, String place) {
@@ -83,8 +141,9 @@ final class DataBinding {
     }
 
     /** @throws dev.tidings.ConfigurationException if no message could be read into the type; names the class */
-    void requireReadable(MessageType type) {
-        ReadableData.require(type, mapper);
+    void requireReadable(Class<?> dataClass) {
+        requireWritable(dataClass);
+        ReadableData.require(dataClass, mapper);
     }
 
     private static int levels(JsonParser parser) {
@@ -96,7 +155,13 @@ final class DataBinding {
     /** Returns the data as JSON without an envelope. */
     String text(Record data) {
         try {
-            return writerFor(data.getClass()).writeValueAsString(data);
+            var text = Surrogates.escapedIn(written(data));
+            shared.limits().require(text, data.getClass());
+            return text;
+        } catch (StreamConstraintsException e) {
+            throw new IllegalArgumentException(data.getClass().getSimpleName()
+                    + ": the data nests too deep; the limit is "
+                    + mapper.tokenStreamFactory().streamWriteConstraints().getMaxNestingDepth() + " levels");
         } catch (InvalidDataException e) {
             throw new IllegalArgumentException(
                     data.getClass().getSimpleName() + ": " + Refusals.path("$", e) + " " + e.getOriginalMessage());
@@ -107,21 +172,45 @@ final class DataBinding {
         }
     }
 
+    private String written(Record data) {
+        var writer = writerFor(data.getClass());
+        if (!requireWritable(data.getClass()).mayHaveZones()) return writer.writeValueAsString(data);
+        var text = new StringWriter();
+        try (var json = writer.createGenerator(text)) {
+            write(json, data);
+        }
+        return text.toString();
+    }
+
     /** @throws InvalidMessageException if the text does not fit the record */
     <T extends Record> T of(String text, Class<T> dataClass) {
         try {
-            return dataClass.cast(readerFor(dataClass).readValue(text));
+            return dataClass.cast(bind(text, dataClass));
         } catch (JacksonException e) {
             throw Refusals.unfit(e, dataClass, "$");
         }
     }
 
+    private Object bind(String text, Class<?> dataClass) {
+        if (!findingsOn(dataClass).mayHaveZones()) {
+            try {
+                return readerFor(dataClass).readValue(text);
+            } catch (StreamConstraintsException e) {
+                // An earlier release has stored more than the mapper reads.
+            }
+        }
+        try (var parser = StoredLimits.WIDE.createParser(mapper._deserializationContext(), text)) {
+            EnvelopeReader.begin(parser);
+            return bind(parser, dataClass);
+        }
+    }
+
     private ObjectWriter writerFor(Class<?> dataClass) {
-        var writer = writers.computeIfAbsent(dataClass, mapper::writerFor);
+        var writer = shared.writers().computeIfAbsent(dataClass, mapper::writerFor);
         return cipher == null ? writer : writer.withAttribute(PersonalCipher.class, cipher);
     }
 
     private ObjectReader readerFor(Class<?> dataClass) {
-        return readers.computeIfAbsent(dataClass, mapper::readerFor);
+        return shared.readers().computeIfAbsent(dataClass, mapper::readerFor);
     }
 }

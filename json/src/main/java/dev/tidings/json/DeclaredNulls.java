@@ -50,14 +50,21 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
     @Override
     public @Nullable Object findNullSerializer(MapperConfig<?> config, Annotated member) {
         var component = member instanceof AnnotatedMember each ? componentNamed(each) : null;
-        return component == null || mayBeNull(component.getAnnotatedType())
-                ? super.findNullSerializer(config, member)
-                : new RefusesNull();
+        if (component == null || component.getAnnotatedType().isAnnotationPresent(Nullable.class))
+            return super.findNullSerializer(config, member);
+        return new RefusesNull(
+                OPTIONALS.contains(component.getType())
+                        ? "is null, but would be read back as empty. Use Optional.empty()"
+                        : "is null, and no reader would accept it. Allow null with @Nullable");
     }
 
     static boolean refusesNullElements(AnnotatedMember member) {
         var component = componentNamed(member);
-        return component != null && contentNulls(component) == Nulls.FAIL;
+        return component != null && refusesNullElements(component);
+    }
+
+    static boolean refusesNullElements(RecordComponent component) {
+        return contentNulls(component) == Nulls.FAIL;
     }
 
     private static @Nullable RecordComponent componentNamed(AnnotatedMember member) {
@@ -69,9 +76,15 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
 
     private static final class RefusesNull extends ValueSerializer<Object> {
 
+        private final String fault;
+
+        RefusesNull(String fault) {
+            this.fault = fault;
+        }
+
         @Override
         public void serialize(Object value, JsonGenerator json, SerializationContext context) {
-            throw new InvalidDataException(json, "is null, and no reader would accept it. Allow null with @Nullable");
+            throw new InvalidDataException(json, fault);
         }
     }
 

@@ -102,7 +102,8 @@ final class PersonalValues extends NopAnnotationIntrospector {
             if (!(context.getAttribute(PersonalCipher.class) instanceof PersonalCipher cipher))
                 throw new ConfigurationException(component.name() + " is personal, but there is no key to encrypt it");
             var person = component.personIn((Record) json.currentValue());
-            json.writeString(cipher.encrypt(person, json.streamWriteContext().currentName(), plain));
+            json.writeString(
+                    cipher.encrypt(person, json.streamWriteContext().currentName(), Surrogates.escapedIn(plain)));
         }
     }
 

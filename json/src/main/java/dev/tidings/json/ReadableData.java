@@ -1,7 +1,6 @@
 package dev.tidings.json;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.spi.MessageType;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
@@ -9,36 +8,39 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.std.ContainerDeserializerBase;
+import tools.jackson.databind.deser.std.ReferenceTypeDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
- * The search for components of an abstract type that Jackson cannot read. Jackson itself reports them only at the first
+ * The search for components of an abstract type, or without a creator, that Jackson cannot read. Jackson itself reports them only at the first
  * message. Custom deserializers are not checked.
  */
 final class ReadableData {
 
-    private final MessageType type;
+    private final Class<?> dataClass;
     private final DeserializationContext context;
     private final Set<Class<?>> seen = new HashSet<>();
 
-    private ReadableData(MessageType type, DeserializationContext context) {
-        this.type = type;
+    private ReadableData(Class<?> dataClass, DeserializationContext context) {
+        this.dataClass = dataClass;
         this.context = context;
     }
 
     /** @throws ConfigurationException if no message could be read into the type; names the class */
-    static void require(MessageType type, JsonMapper mapper) {
+    static void require(Class<?> dataClass, JsonMapper mapper) {
         var context = mapper._deserializationContext();
         try {
-            var reader = context.findRootValueDeserializer(mapper.constructType(type.dataClass()));
-            new ReadableData(type, context).requireComponents(reader);
+            var reader = context.findRootValueDeserializer(mapper.constructType(dataClass));
+            new ReadableData(dataClass, context).requireComponents(reader);
         } catch (JacksonException e) {
             throw new ConfigurationException(
-                    type.dataClass().getName() + " cannot be read from JSON: " + e.getOriginalMessage(), e);
+                    dataClass.getName() + " cannot be read from JSON: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -60,6 +62,8 @@ final class ReadableData {
         switch (reader) {
             case AbstractDeserializer none -> throw unreadable(component, none);
             case ContainerDeserializerBase<?> container -> requireContent(component, at, container);
+            case ReferenceTypeDeserializer<?> optional -> requireReferenced(component, optional.getValueType());
+            case BeanDeserializerBase bean when !canBeCreated(bean) -> throw withoutCreator(component, bean);
             default -> requireComponents(reader);
         }
     }
@@ -72,8 +76,29 @@ final class ReadableData {
         if (!named) requireReadable(component, at.getContentType(), content);
     }
 
+    private void requireReferenced(SettableBeanProperty component, JavaType optional) {
+        var content = optional.getReferencedType();
+        var isNamed = context.findPropertyContentTypeDeserializer(optional, component.getMember()) != null;
+        if (isNamed || component.getAnnotation(JsonDeserialize.class) != null) return;
+        requireReadable(component, content, context.findContextualValueDeserializer(content, component));
+    }
+
+    private static boolean canBeCreated(BeanDeserializerBase bean) {
+        var creators = bean.getValueInstantiator();
+        return creators.canInstantiate()
+                || creators.canCreateFromBigDecimal()
+                || creators.canCreateFromBigInteger()
+                || ClassUtil.isNonStaticInnerClass(bean.handledType());
+    }
+
+    private ConfigurationException withoutCreator(SettableBeanProperty component, BeanDeserializerBase bean) {
+        return new ConfigurationException(dataClass.getName() + " cannot be read from JSON: the component "
+                + component.getName() + " has the class " + bean.handledType().getName()
+                + ", which Jackson cannot create. Make it a record, or give it a @JsonCreator.");
+    }
+
     private ConfigurationException unreadable(SettableBeanProperty component, AbstractDeserializer none) {
-        return new ConfigurationException(type.dataClass().getName() + " cannot be read from JSON: the component "
+        return new ConfigurationException(dataClass.getName() + " cannot be read from JSON: the component "
                 + component.getName() + " has the abstract type "
                 + none.handledType().getName()
                 + ". Give it @JsonTypeInfo(use = JsonTypeInfo.Id.NAME) and @JsonSubTypes.");

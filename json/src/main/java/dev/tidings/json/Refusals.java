@@ -5,8 +5,10 @@ import dev.tidings.Limits;
 import dev.tidings.TidingsException;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
+import java.util.ArrayDeque;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.TokenStreamContext;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.InvalidFormatException;
@@ -42,7 +44,10 @@ final class Refusals {
     static RuntimeException unfit(JacksonException e, Class<?> dataClass, String place) {
         if (e instanceof InvalidDefinitionException)
             return new ConfigurationException(
-                    dataClass.getName() + " cannot be read from JSON: " + e.getOriginalMessage(), e);
+                    dataClass.getName() + " cannot be read from JSON: " + e.getOriginalMessage() + ". See "
+                            + path(place, e)
+                            + ". An abstract type needs @JsonTypeInfo(use = JsonTypeInfo.Id.NAME), a class a @JsonCreator.",
+                    e);
         return new InvalidMessageException(
                 Reason.INVALID_DATA,
                 "the data does not fit " + dataClass.getSimpleName() + ": " + path(place, e) + " " + what(e));
@@ -74,6 +79,15 @@ final class Refusals {
      */
     static void throwOwn(JacksonException e) {
         if (e.getCause() instanceof TidingsException cause) throw cause;
+    }
+
+    /** Returns the path of the object or array that a parser is in. */
+    static String containerOf(TokenStreamContext inner) {
+        var steps = new ArrayDeque<String>();
+        for (var at = inner.getParent(); at != null && !at.inRoot(); at = at.getParent())
+            steps.addFirst(at.inArray() ? "[" + at.getCurrentIndex() + "]" : "." + Quoted.bare(at.currentName()));
+        var path = "$" + String.join("", steps);
+        return path.length() > LONGEST_PATH ? path.substring(0, LONGEST_PATH) + "..." : path;
     }
 
     /** Returns a path such as {@code $.data.lines[2].sku}. */

@@ -16,19 +16,22 @@ final class StrictBinding {
 
     private StrictBinding() {}
 
-    static JsonMapper of(JsonMapper mapper) {
+    /** @param personal finds the personal components */
+    static JsonMapper of(JsonMapper mapper, AnnotationIntrospector personal) {
         var builder = mapper.rebuild();
         refuseConversions(builder);
         keepTimesAndNames(builder);
         builder.addModule(new SimpleModule("tidings-marked-texts").setSerializerModifier(new MarkedTexts()));
         return builder.deactivateDefaultTyping()
                 .annotationIntrospector(AnnotationIntrospector.pair(
-                        new DeclaredNulls(),
-                        AnnotationIntrospector.pair(new PersonalValues(), builder.annotationIntrospector())))
+                        new DeclaredNulls(), AnnotationIntrospector.pair(personal, builder.annotationIntrospector())))
                 .addModule(FiniteNumbers.addTo(new SimpleModule("tidings"))
                         .addDeserializer(String.class, new TextOnly())
                         .setDeserializerModifier(new TimesAsText())
                         .setSerializerModifier(new ElementNulls()))
+                .addModule(new SimpleModule("tidings-long-numbers").setSerializerModifier(new LongNumbers()))
+                .addModule(new MapKeys(mapper))
+                .addModule(Zones.module())
                 .enable(
                         DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
                         DeserializationFeature.FAIL_ON_INVALID_SUBTYPE,

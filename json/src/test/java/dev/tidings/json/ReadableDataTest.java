@@ -10,6 +10,7 @@ import dev.tidings.EventType;
 import dev.tidings.spi.MessageTypes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,14 +41,45 @@ class ReadableDataTest {
     record NamedByClass(
             @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS) Shape shape) {}
 
+    @EventType("drawing.made")
+    record Perhaps(Optional<Shape> shape) {}
+
     @ParameterizedTest
-    @ValueSource(classes = {Direct.class, Deep.class, Listed.class, Mapped.class, NamedByClass.class})
+    @ValueSource(classes = {Perhaps.class, Direct.class, Deep.class, Listed.class, Mapped.class, NamedByClass.class})
     void an_unreadable_record_is_a_configuration_error(Class<?> type) {
         assertThatThrownBy(() -> CloudEventsJson.format().requireReadable(MessageTypes.of(type)))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(
                         type == NamedByClass.class ? "class names" : type.getName() + " cannot be read from JSON")
                 .hasMessageContaining(type == NamedByClass.class ? "Id.NAME" : Shape.class.getName());
+    }
+
+    static final class Area {
+        private final int size;
+
+        private Area(int width, int height) {
+            this.size = width * height;
+        }
+
+        static Area square(int side) {
+            return new Area(side, side);
+        }
+
+        public int getSize() {
+            return size;
+        }
+    }
+
+    @EventType("drawing.measured")
+    record Measured(Area area) {}
+
+    @Test
+    void a_class_without_a_creator_is_a_configuration_error() {
+        assertThatThrownBy(() -> CloudEventsJson.format().requireReadable(MessageTypes.of(Measured.class)))
+                .hasMessageContainingAll("the component area", "@JsonCreator");
+        assertThatThrownBy(() -> CloudEventsJson.format().encodeData(new Measured(Area.square(2))))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("$.area", "@JsonCreator");
     }
 
     @EventType("drawing.named")

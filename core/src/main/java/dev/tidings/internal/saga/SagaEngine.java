@@ -92,6 +92,13 @@ public final class SagaEngine {
         return all;
     }
 
+    /** Returns the classes of the states of the definitions. */
+    public static List<Class<? extends Record>> states(Collection<Saga<?>> definitions) {
+        return definitions.stream()
+                .<Class<? extends Record>>map(saga -> SagaDefinition.of(saga).state())
+                .toList();
+    }
+
     /**
      * Starts the timers, even if the database is down.
      *

@@ -50,4 +50,14 @@ public abstract class ForwardingFormat implements MessageFormat {
     public void requireReadable(MessageTypes types) {
         format.requireReadable(types);
     }
+
+    @Override
+    public void requireWritable(MessageTypes types) {
+        format.requireWritable(types);
+    }
+
+    @Override
+    public void requireStorable(Class<? extends Record> dataClass) {
+        format.requireStorable(dataClass);
+    }
 }

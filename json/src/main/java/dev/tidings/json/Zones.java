@@ -1,0 +1,228 @@
+package dev.tidings.json;
+
+import dev.tidings.spi.PersonalCipher;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.util.JsonGeneratorDelegate;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.ext.javatime.ser.ZonedDateTimeSerializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.std.DelegatingSerializer;
+import tools.jackson.databind.util.TokenBuffer;
+
+/**
+ * The zones of {@link ZonedDateTime}s. The time itself stays an RFC 3339 text, because other languages cannot parse a
+ * suffix such as {@code [Europe/Berlin]}. The data gets one more member, which other readers ignore:
+ * {@code "tidings:zones":{"/at":"Europe/Berlin"}}. Its names are JSON Pointers.
+ */
+final class Zones {
+
+    static final String MEMBER = "tidings:zones";
+
+    /**
+     * By the very string that the buffer holds for a time. A deserializer cannot ask its parser for the pointer: Jackson
+     * loses it when it replays the members before a type id, and {@code jsonb} often moves the id to the end.
+     */
+    private final IdentityHashMap<String, String> byToken = new IdentityHashMap<>();
+
+    private Zones() {}
+
+    static SimpleModule module() {
+        return new SimpleModule("tidings-zones")
+                .setSerializerModifier(new Writers())
+                .setDeserializerModifier(new Readers());
+    }
+
+    /** Returns a generator for the data that comes next. It adds the member if there are zones. */
+    static JsonGenerator noting(JsonGenerator json) {
+        return new Noting(json);
+    }
+
+    /** Reads the value at the parser's current token with its zones, and leaves the parser at its last token. */
+    static Object read(ObjectReader reader, JsonParser parser) {
+        var data = TokenBuffer.forBuffering(parser, ObjectReadContext.empty()).overrideParentContext(null);
+        data.copyCurrentStructure(parser);
+        try (var tokens = data.asParserOnFirstToken(parser.objectReadContext())) {
+            return reader.withAttribute(Zones.class, in(data)).readValue(tokens);
+        }
+    }
+
+    private static Zones in(TokenBuffer data) {
+        var zones = new Zones();
+        var byPointer = memberOf(data);
+        if (byPointer.isEmpty()) return zones;
+        try (var parser = data.asParser()) {
+            while (parser.nextToken() != null) {
+                if (parser.currentToken() != JsonToken.VALUE_STRING) continue;
+                var zone =
+                        byPointer.get(parser.streamReadContext().pathAsPointer().toString());
+                if (zone != null) zones.byToken.put(parser.getString(), zone);
+            }
+        }
+        return zones;
+    }
+
+    private static Map<String, String> memberOf(TokenBuffer data) {
+        try (var parser = data.asParserOnFirstToken(ObjectReadContext.empty())) {
+            while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+                var isMember = parser.currentName().equals(MEMBER);
+                if (parser.nextToken() == JsonToken.START_OBJECT && isMember) return textsIn(parser);
+                parser.skipChildren();
+            }
+        }
+        return Map.of();
+    }
+
+    private static Map<String, String> textsIn(JsonParser object) {
+        var texts = new HashMap<String, String>();
+        while (object.nextToken() == JsonToken.PROPERTY_NAME) {
+            var name = object.currentName();
+            if (object.nextToken() == JsonToken.VALUE_STRING) texts.put(name, object.getString());
+            else object.skipChildren();
+        }
+        return texts;
+    }
+
+    /** Keeps the instant in any case. The rules of a zone may have changed, or this Java may not know the zone. */
+    private ZonedDateTime restore(ZonedDateTime time, JsonParser parser) {
+        var zone = byToken.get(parser.getString());
+        try {
+            return zone == null ? time : time.withZoneSameInstant(ZoneId.of(zone));
+        } catch (DateTimeException e) {
+            return time;
+        }
+    }
+
+    private static final class Noting extends JsonGeneratorDelegate {
+
+        private final int depth;
+        private final int around;
+        private final Map<String, String> zones = new LinkedHashMap<>();
+
+        Noting(JsonGenerator json) {
+            super(json);
+            this.depth = json.streamWriteContext().getNestingDepth() + 1;
+            this.around = pointer(json).length();
+        }
+
+        private static String pointer(JsonGenerator json) {
+            return json.streamWriteContext().pathAsPointer().toString();
+        }
+
+        void noteForLastValue(ZoneId zone) {
+            zones.put(pointer(delegate).substring(around), zone.getId());
+        }
+
+        @Override
+        public JsonGenerator writeEndObject() {
+            if (!zones.isEmpty() && streamWriteContext().getNestingDepth() == depth) {
+                delegate.writeObjectPropertyStart(MEMBER);
+                zones.forEach(delegate::writeStringProperty);
+                delegate.writeEndObject();
+            }
+            return super.writeEndObject();
+        }
+    }
+
+    private static final class Writers extends ValueSerializerModifier {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public ValueSerializer<?> modifySerializer(
+                SerializationConfig config, BeanDescription.Supplier data, ValueSerializer<?> usual) {
+            var losesZone = usual instanceof ZonedDateTimeSerializer
+                    && !config.isEnabled(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+            return losesZone ? new Writes(usual) : usual;
+        }
+    }
+
+    private static final class Writes extends DelegatingSerializer {
+
+        Writes(ValueSerializer<?> usual) {
+            super(usual);
+        }
+
+        @Override
+        protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> usual) {
+            return new Writes(usual);
+        }
+
+        /** Leaves a format of the application alone. */
+        @Override
+        public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
+            var format = findFormatOverrides(context, property, ZonedDateTime.class);
+            return format.hasPattern() || format.hasTimeZone()
+                    ? _delegatee.createContextual(context, property)
+                    : super.createContextual(context, property);
+        }
+
+        @Override
+        public void serialize(Object value, JsonGenerator json, SerializationContext context) {
+            var time = (ZonedDateTime) value;
+            var hasRegion = !(time.getZone() instanceof ZoneOffset);
+            // The zone of a personal time is encrypted with it. Only Tidings reads this text.
+            if (hasRegion && json instanceof TokenBuffer && context.getAttribute(PersonalCipher.class) != null) {
+                json.writeString(DateTimeFormatter.ISO_ZONED_DATE_TIME.format(time));
+                return;
+            }
+            super.serialize(time, json, context);
+            if (hasRegion && json instanceof Noting noting) noting.noteForLastValue(time.getZone());
+        }
+    }
+
+    private static final class Readers extends ValueDeserializerModifier {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public ValueDeserializer<?> modifyDeserializer(
+                DeserializationConfig config, BeanDescription.Supplier data, ValueDeserializer<?> usual) {
+            return data.getBeanClass() == ZonedDateTime.class ? new Reads(usual) : usual;
+        }
+    }
+
+    private static final class Reads extends DelegatingDeserializer {
+
+        Reads(ValueDeserializer<?> usual) {
+            super(usual);
+        }
+
+        @Override
+        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> usual) {
+            return new Reads(usual);
+        }
+
+        @Override
+        public Object deserialize(JsonParser parser, DeserializationContext context) {
+            var read = super.deserialize(parser, context);
+            return read instanceof ZonedDateTime time && context.getAttribute(Zones.class) instanceof Zones zones
+                    ? zones.restore(time, parser)
+                    : read;
+        }
+    }
+}
