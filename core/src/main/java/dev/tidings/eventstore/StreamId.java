@@ -1,6 +1,7 @@
 package dev.tidings.eventstore;
 
 import dev.tidings.AttributeRules;
+import dev.tidings.internal.text.KeyText;
 import java.util.regex.Pattern;
 
 /**
@@ -22,8 +23,14 @@ public record StreamId(String type, String id) {
                     "The id of a stream has 1 to 255 characters, and no control characters.");
     }
 
-    /** Returns the name of a stream. The id is the {@code toString} of the object. */
+    /**
+     * Returns the name of a stream. The id is the {@code toString} of the object.
+     *
+     * @throws IllegalArgumentException if this text is a hash code, or depends on the order of a set
+     */
     public static StreamId of(String type, Object id) {
+        var fault = KeyText.faultOf(id);
+        if (fault != null) throw new IllegalArgumentException("The id of stream " + type + " is unfit: " + fault + ".");
         return new StreamId(type, id.toString());
     }
 

@@ -1,6 +1,7 @@
 package dev.tidings.eventstore;
 
 import dev.tidings.AttributeRules;
+import dev.tidings.internal.text.KeyText;
 import java.util.regex.Pattern;
 
 /**
@@ -22,8 +23,14 @@ public record Tag(String name, String value) {
                     "The value of tag " + name + " has 1 to 255 characters, and no control characters.");
     }
 
-    /** Returns a tag. Its value is the {@code toString} of the object. */
+    /**
+     * Returns a tag. Its value is the {@code toString} of the object.
+     *
+     * @throws IllegalArgumentException if this text is a hash code, or depends on the order of a set
+     */
     public static Tag of(String name, Object value) {
+        var fault = KeyText.faultOf(value);
+        if (fault != null) throw new IllegalArgumentException("The value of tag " + name + " is unfit: " + fault + ".");
         return new Tag(name, value.toString());
     }
 

@@ -7,6 +7,7 @@ import dev.tidings.Correlation;
 import dev.tidings.EventType;
 import dev.tidings.ReplyType;
 import dev.tidings.Subject;
+import dev.tidings.internal.text.KeyText;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.net.URI;
@@ -174,6 +175,9 @@ final class TypeDeclaration {
             found = component;
         }
         if (found == null) return null;
+        // Two subjects with the same text only wait for each other.
+        var fault = KeyText.faultOf(found.getGenericType(), true);
+        if (fault != null) throw invalid(dataClass, "has the unfit @Subject " + found.getName() + ": " + fault);
         var accessor = found.getAccessor();
         accessor.setAccessible(true);
         return accessor;

@@ -4,6 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Personal;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.eventstore.Tagged;
+import dev.tidings.internal.text.KeyText;
 import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -36,6 +37,10 @@ final class EventTags {
             if (component.isAnnotationPresent(Personal.class))
                 throw new ConfigurationException(type.getName() + ": the component " + component.getName()
                         + " has @Personal and @Tagged. Tags stay readable for ever: remove one of the two.");
+            var fault = KeyText.faultOf(component.getGenericType(), false);
+            if (fault != null)
+                throw new ConfigurationException(
+                        type.getName() + ": the component " + component.getName() + " cannot be a tag: " + fault + ".");
             var accessor = component.getAccessor();
             accessor.setAccessible(true);
             all.add(new Component(tagged.value(), accessor));

@@ -12,6 +12,7 @@ import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.internal.saga.StepState.Active;
+import dev.tidings.internal.text.KeyText;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.saga.LocalChange;
 import dev.tidings.saga.SagaStatus;
@@ -130,6 +131,11 @@ final class SagaProcess<S extends Record> {
         if (text.isEmpty() || text.length() > LONGEST_KEY)
             throw new InvalidMessageException(
                     Reason.INVALID_DATA, "the key of " + saga + " must have 1 to " + LONGEST_KEY + " characters");
+        var fault = key == null ? null : KeyText.faultOf(key);
+        if (text.codePoints().anyMatch(each -> each == 0 || Character.getType(each) == Character.SURROGATE))
+            fault = "a database cannot store NUL or an unpaired surrogate. Remove it";
+        if (fault != null)
+            throw new InvalidMessageException(Reason.INVALID_DATA, "the key of " + saga + " is unfit: " + fault);
         return text;
     }
 

@@ -1,4 +1,4 @@
-/** Makes foreign text safe for logs and headers. */
+/** Makes foreign text safe for logs and headers, and checks texts that serve as keys. */
 @NullMarked
 package dev.tidings.internal.text;
 
