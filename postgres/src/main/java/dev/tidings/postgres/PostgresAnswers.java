@@ -46,7 +46,7 @@ final class PostgresAnswers implements Answers {
 
     private static @Nullable Answer answer(ResultSet row, String column) throws SQLException {
         var type = row.getString(column + "_type");
-        return type == null ? null : new Answer(type, row.getString(column));
+        return type == null ? null : new Answer(type, Jsonb.read(row.getString(column)));
     }
 
     @Override
@@ -64,6 +64,6 @@ final class PostgresAnswers implements Answers {
 
     private static void bind(PreparedStatement statement, int index, @Nullable Answer answer) throws SQLException {
         statement.setString(index, answer == null ? null : answer.type());
-        statement.setString(index + 1, answer == null ? null : answer.data());
+        statement.setString(index + 1, answer == null ? null : Jsonb.write(answer.data(), answer.type()));
     }
 }

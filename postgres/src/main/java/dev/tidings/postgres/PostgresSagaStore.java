@@ -137,7 +137,7 @@ final class PostgresSagaStore implements SagaStore {
         int i = before;
         statement.setString(++i, saga.status().name());
         statement.setString(++i, StoredText.orNull(saga.progress().why()));
-        statement.setString(++i, saga.state());
+        statement.setString(++i, Jsonb.write(saga.state(), "the state of saga " + saga.name()));
         statement.setString(++i, StoredProgress.write(saga.progress()));
         var due = saga.due();
         if (due == null) statement.setNull(++i, Types.TIMESTAMP_WITH_TIMEZONE);
@@ -189,7 +189,7 @@ final class PostgresSagaStore implements SagaStore {
                 row.getInt("version"),
                 row.getString("key"),
                 SagaStatus.valueOf(row.getString("status")),
-                row.getString("state"),
+                Jsonb.read(row.getString("state")),
                 StoredProgress.read(row.getString("progress")),
                 instant(row, "due_at"),
                 row.getString("correlation_id"),
