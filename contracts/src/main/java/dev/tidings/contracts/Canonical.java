@@ -10,7 +10,9 @@ import dev.tidings.contracts.Shape.Table;
 import dev.tidings.contracts.Shape.Variants;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -20,16 +22,43 @@ import java.util.TreeMap;
 final class Canonical {
 
     private final Described described;
+    private final boolean isComplete;
     private final Map<String, String> numbers = new HashMap<>();
     private final Map<String, Structure> definitions = new TreeMap<>();
 
-    private Canonical(Described described) {
+    private Canonical(Described described, boolean isComplete) {
+        this.isComplete = isComplete;
         this.described = described;
     }
 
-    static Described of(Described described) {
-        var canonical = new Canonical(described);
-        return new Described(canonical.of(described.root()), canonical.definitions);
+    /** Returns whether two schemas describe the same wire. If one is incomplete, only its kinds of facts count. */
+    static boolean areSame(Described one, Described other) {
+        boolean isComplete = one.isComplete() && other.isComplete();
+        return of(one, isComplete).equals(of(other, isComplete));
+    }
+
+    /** @param isComplete false for the schema that release 9e1fd961 derives from the same record */
+    static Described of(Described described, boolean isComplete) {
+        var canonical = new Canonical(described, isComplete);
+        return new Described(
+                canonical.of(described.root()),
+                canonical.definitions,
+                isComplete,
+                canonical.of(described.unmodelled()));
+    }
+
+    private Set<String> of(Set<String> facts) {
+        return isComplete ? facts : Set.of();
+    }
+
+    private Member of(Member member) {
+        var plain = member.plain();
+        boolean hasAliases = isComplete || !member.part().shape().equals(Shape.Text.ENCRYPTED);
+        return new Member(
+                of(member.part()),
+                hasAliases ? member.aliases() : new LinkedHashSet<>(),
+                isComplete && plain != null ? of(plain) : null,
+                of(member.unmodelled()));
     }
 
     private Shape of(Shape shape) {
@@ -56,9 +85,9 @@ final class Canonical {
         var number = String.valueOf(numbers.size());
         numbers.put(reference.definition(), number);
         var members = new LinkedHashMap<String, Member>();
-        new TreeMap<>(described.structure(reference).members())
-                .forEach((name, member) -> members.put(name, new Member(of(member.part()), member.aliases())));
-        definitions.put(number, new Structure(members));
+        var structure = described.structure(reference);
+        new TreeMap<>(structure.members()).forEach((name, member) -> members.put(name, of(member)));
+        definitions.put(number, new Structure(members, of(structure.getters()), of(structure.unmodelled())));
         return new Reference(number);
     }
 }

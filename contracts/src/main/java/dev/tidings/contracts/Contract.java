@@ -112,7 +112,11 @@ public record Contract(
                 && routingKey.equals(other.routingKey)
                 && subject.equals(other.subject)
                 && mustRoute == other.mustRoute
-                && described().equals(other.described());
+                && isSame(described(), other.described());
+    }
+
+    private static boolean isSame(Described one, Described other) {
+        return one.isComplete() == other.isComplete() ? one.equals(other) : Canonical.areSame(one, other);
     }
 
     /** Returns whether a subscriber with this contract gets the messages of the other. */

@@ -71,7 +71,8 @@ public final class ContractFolder {
     }
 
     /**
-     * Writes the current contracts of records, with samples of their data. Existing contracts do not change.
+     * Writes the current contracts of records, with samples of their data. Existing contracts do not change; one of
+     * an earlier release gets the facts that it lacks.
      *
      * @throws ContractException if a record has changed without a new version, or if the change breaks another service
      */
@@ -124,7 +125,9 @@ public final class ContractFolder {
                     : Fit.misfits(theirs.described(), ours.described());
             if (!ours.takesSameWayAs(theirs)) problems.add(Report.way(ours, theirs));
             if (!misfits.isEmpty()) problems.add(Report.use(ours, theirs, isSent, misfits));
-            else if (!isSent) problems.addAll(unreadableSamples(accepted, type, format));
+            else if (!isSent) problems.addAll(unreadable(accepted, ours, type, format, false));
+            var doubts = isSent ? Doubt.ofSender(ours, accepted) : Doubt.newTo(ours, theirs, accepted);
+            if (misfits.isEmpty() && !doubts.isEmpty()) problems.add(Report.doubtfulUse(ours, theirs, doubts));
         }
         if (!problems.isEmpty()) throw new ContractException(problems);
     }
@@ -144,7 +147,24 @@ public final class ContractFolder {
         else if (!latest.version().equals(now.version()))
             problems.add(now.type() + " " + now.version() + " is not accepted yet. Run the test with -D" + ACCEPT
                     + "=accept.");
-        problems.addAll(unreadableSamples(earlier, type, format));
+        problems.addAll(unreadable(earlier, now, type, format, true));
+        if (problems.isEmpty()) Unrecorded.warnOf(latest, now);
+        return problems;
+    }
+
+    /** Reads the samples of each version. If they pass, reads a message for each value that the version allows. */
+    private List<String> unreadable(
+            List<Contract> earlier, Contract now, MessageType type, MessageFormat format, boolean hasKey) {
+        var problems = unreadableSamples(earlier, type, format);
+        if (!problems.isEmpty()) return problems;
+        for (var contract : earlier) {
+            var samples = files(samples(contract)).stream()
+                    .map(sample -> read(sample))
+                    .toList();
+            var never = fileOf(contract).resolveSibling(contract.version() + ".never");
+            var refusals = new Trial(contract, new Wire(type, format), hasKey).refusals(now, samples, never);
+            if (!refusals.isEmpty()) problems.add(Report.unreadable(contract, refusals, folder.relativize(never)));
+        }
         return problems;
     }
 
@@ -168,7 +188,11 @@ public final class ContractFolder {
         var earlier = versions(now.type());
         if (!earlier.isEmpty()
                 && earlier.getLast().version().equals(now.version())
-                && earlier.getLast().isSameAs(now)) return;
+                && earlier.getLast().isSameAs(now)) {
+            var completed = Unrecorded.completed(earlier.getLast(), now, acknowledges);
+            if (completed != null) write(fileOf(now), completed.sealed());
+            return;
+        }
         if (Files.exists(fileOf(now)))
             throw new ContractException(List.of(now.type() + " " + now.version()
                     + " is already accepted, but the record has changed since. Give it the next version."));
@@ -205,6 +229,9 @@ public final class ContractFolder {
         samples.put("full.json", text(Example.full(shape)));
         samples.put("smallest.json", text(Example.smallest(shape)));
         samples.values().removeIf(sample -> !isReadable(sample, contract, type, format));
+        var full = samples.get("full.json");
+        var written = full == null || !Unrecorded.hasUnmodelled(shape) ? null : new Wire(type, format).rewritten(full);
+        if (written != null) samples.put("written.json", written);
         return samples;
     }
 

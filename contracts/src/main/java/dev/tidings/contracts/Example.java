@@ -26,9 +26,22 @@ final class Example {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** Sample texts for the known formats. */
+    /** Personal data whose key is gone. */
+    static final String ERASED = PersonalCipher.MARK + "AQ";
+
+    /** Sample texts for the known formats, and for keys of maps. */
     private static final Map<String, String> TEXTS = Map.ofEntries(
-            Map.entry(ShapeReader.PERSONAL, PersonalCipher.MARK + "AQ"),
+            Map.entry(Text.ENCRYPTED.format(), ERASED),
+            Map.entry("byte", largest(Whole.INT8)),
+            Map.entry("short", largest(Whole.INT16)),
+            Map.entry("integer", largest(Whole.INT32)),
+            Map.entry("long", largest(Whole.INT64)),
+            Map.entry("biginteger", largest(Whole.UNBOUNDED)),
+            Map.entry("float", "0.5"),
+            Map.entry("double", "0.5"),
+            Map.entry("bigdecimal", "0.5"),
+            Map.entry("boolean", "true"),
+            Map.entry("year", "2026"),
             Map.entry("char", "a"),
             Map.entry("uuid", "0190a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b"),
             Map.entry("uri-reference", "https://example.org/"),
@@ -44,25 +57,36 @@ final class Example {
 
     private final Described described;
     private final boolean isFull;
+    private final boolean hasKey;
     private final Set<String> within = new HashSet<>();
 
-    private Example(Described described, boolean isFull) {
+    private Example(Described described, boolean isFull, boolean hasKey) {
+        this.hasKey = hasKey;
         this.described = described;
         this.isFull = isFull;
     }
 
     /** Returns data with every member. */
     static JsonNode full(Described described) {
-        return new Example(described, true).of(described.root());
+        return new Example(described, true, false).of(described.root());
+    }
+
+    /** Returns data with every member, as a reader with the keys of personal data sees it. */
+    static JsonNode decrypted(Described described) {
+        return new Example(described, true, true).of(described.root());
     }
 
     /** Returns data in which every nullable member is null. */
     static JsonNode smallest(Described described) {
-        return new Example(described, false).of(described.root());
+        return smallest(described.root(), described);
+    }
+
+    static JsonNode smallest(Shape shape, Described described) {
+        return new Example(described, false, false).of(shape);
     }
 
     static String of(Shape shape, Described described) {
-        return new Example(described, false).of(shape).toString();
+        return smallest(shape, described).toString();
     }
 
     static String text(String value) {
@@ -85,7 +109,8 @@ final class Example {
             case Whole whole -> JSON.getNodeFactory().numberNode(1);
             case Fraction fraction -> JSON.getNodeFactory().numberNode(0.5);
             case Truth truth -> JSON.getNodeFactory().booleanNode(true);
-            case Choice(var constants, var open) -> JSON.getNodeFactory().stringNode(new TreeSet<>(constants).first());
+            case Choice(var constants, var open) ->
+                JSON.getNodeFactory().stringNode(constants.isEmpty() ? "" : new TreeSet<>(constants).first());
             case Sequence(var element, var distinct) -> {
                 var elements = JSON.createArrayNode();
                 if (isFull && !isWithin(element.shape())) elements.add(of(element.shape()));
@@ -119,10 +144,11 @@ final class Example {
         boolean isOuter = within.add(reference.definition());
         Structure structure = described.structure(reference);
         structure.members().forEach((name, member) -> {
-            boolean isNull = member.part().nullable()
-                    && (!isFull || isWithin(member.part().shape()));
+            var plain = member.plain();
+            var part = hasKey && plain != null ? plain : member.part();
+            boolean isNull = part.nullable() && (!isFull || isWithin(part.shape()));
             if (isNull) object.putNull(name);
-            else object.set(name, of(member.part().shape()));
+            else object.set(name, of(part.shape()));
         });
         if (isOuter) within.remove(reference.definition());
         return object;

@@ -1,5 +1,8 @@
 package dev.tidings.contracts;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.tidings.contracts.Shape.Choice;
 import dev.tidings.contracts.Shape.Described;
 import dev.tidings.contracts.Shape.Fraction;
@@ -13,13 +16,12 @@ import dev.tidings.contracts.Shape.Text;
 import dev.tidings.contracts.Shape.Truth;
 import dev.tidings.contracts.Shape.Variants;
 import dev.tidings.contracts.Shape.Whole;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compatibility check: can a reader read every message of a writer? Callers compare a new writer with an old reader,
@@ -27,31 +29,68 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fit {
 
+    /** The place of the data as a whole. */
+    static final String ROOT = "";
+
     private final Described writer;
     private final Described reader;
-    private final List<Misfit> misfits = new ArrayList<>();
-    private final List<String> losses = new ArrayList<>();
+    private final boolean hasKey;
+    private final Set<Misfit> misfits = new LinkedHashSet<>();
+    private final Set<String> losses = new LinkedHashSet<>();
+    private final Set<Doubt> doubts = new LinkedHashSet<>();
+    private final Set<String> differences = new HashSet<>();
     private final Set<List<String>> compared = new HashSet<>(); // types may refer to themselves
+    private String place = ROOT;
 
-    private Fit(Described writer, Described reader) {
+    private Fit(Described writer, Described reader, boolean hasKey) {
         this.writer = writer;
         this.reader = reader;
+        this.hasKey = hasKey;
     }
 
     /** @return an empty list if all messages of the writer fit */
     static List<Misfit> misfits(Described writer, Described reader) {
-        return of(writer, reader).misfits;
+        return List.copyOf(of(writer, reader, false).misfits);
     }
 
     /** @return the places where the reader accepts a value but may lose a part of it, or where custom code decides */
     static List<String> losses(Described writer, Described reader) {
-        return of(writer, reader).losses;
+        return List.copyOf(of(writer, reader, false).losses);
     }
 
-    private static Fit of(Described writer, Described reader) {
-        var fit = new Fit(writer, reader);
+    /** @return an empty list if the writer's contract is incomplete, because nothing is known then */
+    static List<Doubt> doubts(Described writer, Described reader) {
+        return List.copyOf(of(writer, reader, false).doubts);
+    }
+
+    /**
+     * Returns the parts of the writer's schema with a misfit: a {@linkplain #place member}, a definition that lacks a
+     * member, or {@link #ROOT}. Each applies to all paths that lead to it.
+     */
+    static Set<String> differences(Described writer, Described reader, boolean hasKey) {
+        return of(writer, reader, hasKey).differences;
+    }
+
+    static String place(Reference structure, String member) {
+        return structure.definition() + "." + member;
+    }
+
+    /** @param hasKey whether the reader decrypts personal data */
+    static Fit of(Described writer, Described reader, boolean hasKey) {
+        var fit = new Fit(writer, reader, hasKey);
+        fit.compareFacts("$", Doubt.Kind.UNMODELLED, writer.unmodelled(), reader.unmodelled());
         fit.compare("$", writer.root(), reader.root());
         return fit;
+    }
+
+    /** Returns the misfits that the other comparison does not have. */
+    Set<Misfit> misfitsBeyond(Fit other) {
+        return without(misfits, other.misfits);
+    }
+
+    /** Returns the doubts that the other comparison does not have. */
+    Set<Doubt> doubtsBeyond(Fit other) {
+        return without(doubts, other.doubts);
     }
 
     private void compare(String path, Part written, Part read) {
@@ -71,14 +110,7 @@ final class Fit {
             case Fraction fraction -> compareFraction(path, written, fraction);
             case Truth truth -> require(written instanceof Truth, path, written);
             case Choice choice -> compareChoice(path, written, choice);
-            case Sequence sequence -> {
-                if (written instanceof Sequence other) {
-                    if (sequence.distinct() && !other.distinct()) losses.add(path + " loses elements that are equal");
-                    compare(path + "[]", other.element(), sequence.element());
-                } else {
-                    require(false, path, written);
-                }
-            }
+            case Sequence sequence -> compareSequence(path, written, sequence);
             case Table table -> compareTable(path, written, table);
             case Reference structure -> compareStructure(path, written, structure);
             case Variants variants -> compareVariants(path, written, variants);
@@ -141,6 +173,22 @@ final class Fit {
         }
     }
 
+    private void compareSequence(String path, Shape written, Sequence read) {
+        if (!(written instanceof Sequence other)) {
+            require(false, path, written);
+            return;
+        }
+        if (read.distinct() && !other.distinct()) losses.add(path + " loses elements that are equal");
+        // Jackson reads a set of constants as an EnumSet, which refuses null.
+        if (isEnumSet(read) && !isEnumSet(other) && other.element().nullable())
+            add(path + "[]", Rule.NULL_MEMBER, "null");
+        compare(path + "[]", other.element(), read.element());
+    }
+
+    private static boolean isEnumSet(Sequence sequence) {
+        return sequence.distinct() && sequence.element().shape() instanceof Choice;
+    }
+
     private void compareTable(String path, Shape written, Table read) {
         switch (written) {
             case Table other -> {
@@ -157,18 +205,49 @@ final class Fit {
             return;
         }
         if (!compared.add(List.of(other.definition(), read.definition()))) return;
-        var members = writer.structure(other).members();
-        reader.structure(read).members().forEach((name, member) -> {
-            var found = find(members, name, member);
-            if (found != null) compare(path + "." + name, found.part(), member.part());
-            else if (!member.part().nullable()) add(path + "." + name, Rule.MISSING_MEMBER, "");
+        var ours = writer.structure(other);
+        var theirs = reader.structure(read);
+        compareFacts(path, Doubt.Kind.UNMODELLED, ours.unmodelled(), theirs.unmodelled());
+        var outer = place;
+        theirs.members().forEach((name, member) -> {
+            var names = new LinkedHashSet<>(List.of(name));
+            names.addAll(member.aliases());
+            if (!Collections.disjoint(names, ours.getters()))
+                doubts.add(new Doubt(path + "." + name, Doubt.Kind.UNDECLARED));
+            names.retainAll(ours.members().keySet());
+            place = other.definition();
+            if (names.isEmpty() && !member.part().nullable()) add(path + "." + name, Rule.MISSING_MEMBER, "");
+            for (var each : names) {
+                place = place(other, each);
+                compareMember(path + "." + name, requireNonNull(ours.members().get(each)), member);
+            }
         });
+        place = outer;
     }
 
-    private static @Nullable Member find(Map<String, Member> written, String name, Member read) {
-        var found = written.get(name);
-        for (var alias : read.aliases()) if (found == null) found = written.get(alias);
-        return found;
+    /** A personal value comes encrypted if the reader has no key, or after an erasure. Otherwise it comes plain. */
+    private void compareMember(String path, Member written, Member read) {
+        boolean isOpaque =
+                written.part().shape() instanceof Opaque && read.part().shape() instanceof Opaque;
+        compareFacts(
+                path, isOpaque ? Doubt.Kind.OPAQUE : Doubt.Kind.UNMODELLED, written.unmodelled(), read.unmodelled());
+        var readPlain = requireNonNullElse(read.plain(), read.part());
+        compare(path, written.part(), written.isPersonal() ? read.part() : readPlain);
+        var plain = written.plain();
+        if (plain == null) return;
+        if (!read.isPersonal()) doubts.add(new Doubt(path, Doubt.Kind.ENCRYPTED));
+        if (read.plain() != null || (hasKey && !read.isPersonal())) compare(path, plain, readPlain);
+    }
+
+    private void compareFacts(String path, Doubt.Kind kind, Set<String> written, Set<String> read) {
+        if (writer.isComplete() && !written.equals(read))
+            doubts.add(new Doubt(path, kind, without(written, read), without(read, written)));
+    }
+
+    private static <T> Set<T> without(Set<T> all, Set<T> others) {
+        var rest = new LinkedHashSet<>(all);
+        rest.removeAll(others);
+        return rest;
     }
 
     private void compareVariants(String path, Shape written, Variants read) {
@@ -190,5 +269,6 @@ final class Fit {
 
     private void add(String path, Rule rule, String example) {
         misfits.add(new Misfit(path, rule, example));
+        differences.add(place);
     }
 }

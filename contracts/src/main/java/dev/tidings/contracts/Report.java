@@ -1,6 +1,8 @@
 package dev.tidings.contracts;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The texts of problems: the change, the services that it breaks, and the remedy. */
@@ -71,6 +73,32 @@ final class Report {
         var what = isSent ? " cannot be sent as this service writes it" : " cannot be read by this service";
         return theirs.type() + " " + theirs.version() + what + ".\n" + lines(misfits)
                 + "→ Change this service's record of " + ours.type() + ", or ask the owner of the type.";
+    }
+
+    /** Reports that this service's record fits the schema, and still may not get or give the values. */
+    static String doubtfulUse(Contract ours, Contract theirs, List<Doubt> doubts) {
+        var version = Version.of(ours.version()).compareTo(Version.of(theirs.version())) < 0
+                ? " If the record is right as it is, set its version to " + theirs.version() + "."
+                : "";
+        return theirs.type() + " " + theirs.version() + " may lose data between this service and its owner.\n"
+                + lines(doubts) + "→ Change this service's record of " + ours.type() + "." + version;
+    }
+
+    /**
+     * Reports old messages that the record and its upcasters refuse.
+     *
+     * @param refusals the reasons, by the value that the message has
+     * @param never the file in which a person lists values that no message has
+     */
+    static String unreadable(Contract accepted, Map<String, String> refusals, Path never) {
+        var findings = refusals.entrySet().stream()
+                .map(refusal -> refusal.getKey() + "\n    " + refusal.getValue())
+                .toList();
+        return "Messages of " + accepted.type() + " " + accepted.version()
+                + " may still wait, and this record cannot read some of them.\n" + lines(findings)
+                + "→ Add an upcaster from " + accepted.version() + ", or complete it.\n"
+                + "→ If the record refuses only an invented value, add a sample with a real one.\n"
+                + "→ If no message has such a value, copy its line with $ to " + never + ".";
     }
 
     private static String lines(List<?> findings) {

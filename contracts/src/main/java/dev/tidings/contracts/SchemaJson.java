@@ -16,6 +16,7 @@ import dev.tidings.contracts.Shape.Variants;
 import dev.tidings.contracts.Shape.Whole;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
@@ -37,11 +38,17 @@ final class SchemaJson {
     private static final String FALLBACK = "x-fallback";
     private static final String ALIASES = "x-aliases";
     private static final String DISCRIMINATOR = "x-discriminator";
+    private static final String COMPLETE = "x-complete"; // release 9e1fd961 writes none of the following
+    private static final String PLAIN = "x-personal";
+    private static final String GETTERS = "x-getters";
+    private static final String UNMODELLED = "x-unmodelled";
 
     private SchemaJson() {}
 
     static ObjectNode write(Described described) {
         var schema = write(described.root());
+        if (described.isComplete()) schema.put(COMPLETE, true);
+        put(schema, UNMODELLED, described.unmodelled());
         var definitions = schema.putObject(DEFINITIONS);
         described.definitions().forEach((name, structure) -> definitions.set(name, write(structure)));
         return schema;
@@ -57,11 +64,28 @@ final class SchemaJson {
                 var aliases = property.putArray(ALIASES);
                 member.aliases().forEach(aliases::add);
             }
+            var plain = member.plain();
+            if (plain != null) property.set(PLAIN, write(plain));
+            put(property, UNMODELLED, member.unmodelled());
             properties.set(name, property);
             if (!member.part().nullable()) required.add(name);
         });
         if (!required.isEmpty()) schema.set("required", required);
+        put(schema, GETTERS, structure.getters());
+        put(schema, UNMODELLED, structure.unmodelled());
         return schema;
+    }
+
+    private static void put(ObjectNode schema, String keyword, Set<String> texts) {
+        if (texts.isEmpty()) return;
+        var array = schema.putArray(keyword);
+        new TreeSet<>(texts).forEach(array::add);
+    }
+
+    private static Set<String> texts(JsonNode schema, String keyword) {
+        var texts = new TreeSet<String>();
+        schema.path(keyword).forEach(text -> texts.add(text.asString()));
+        return texts;
     }
 
     private static ObjectNode write(Part part) {
@@ -141,7 +165,7 @@ final class SchemaJson {
         var definitions = new TreeMap<String, Structure>();
         for (var definition : schema.path(DEFINITIONS).properties())
             definitions.put(definition.getKey(), structure(definition.getValue()));
-        return new Described(shape(schema), definitions);
+        return new Described(shape(schema), definitions, schema.has(COMPLETE), texts(schema, UNMODELLED));
     }
 
     private static Structure structure(JsonNode schema) {
@@ -149,9 +173,11 @@ final class SchemaJson {
         for (var property : schema.path("properties").properties()) {
             var aliases = new LinkedHashSet<String>();
             property.getValue().path(ALIASES).forEach(alias -> aliases.add(alias.asString()));
-            members.put(property.getKey(), new Member(part(property.getValue()), aliases));
+            var value = property.getValue();
+            var plain = value.has(PLAIN) ? part(value.get(PLAIN)) : null;
+            members.put(property.getKey(), new Member(part(value), aliases, plain, texts(value, UNMODELLED)));
         }
-        return new Structure(members);
+        return new Structure(members, texts(schema, GETTERS), texts(schema, UNMODELLED));
     }
 
     private static Part part(JsonNode schema) {

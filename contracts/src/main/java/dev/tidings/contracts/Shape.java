@@ -18,6 +18,9 @@ sealed interface Shape {
     record Text(String format) implements Shape {
 
         static final Text ANY = new Text("");
+
+        /** Personal data of another type than text. */
+        static final Text ENCRYPTED = new Text("personal");
     }
 
     /** A JSON number without a fraction. */
@@ -89,14 +92,36 @@ sealed interface Shape {
     /**
      * A member of an object.
      *
+     * @param part the value as a reader without a key sees it
      * @param aliases other names under which it is read
+     * @param plain a personal value before its encryption; null for other members
+     * @param unmodelled see {@link Unmodelled}
      */
-    record Member(Part part, SequencedSet<String> aliases) {}
+    record Member(
+            Part part,
+            SequencedSet<String> aliases,
+            @Nullable Part plain,
+            Set<String> unmodelled) {
 
-    record Structure(SequencedMap<String, Member> members) {}
+        boolean isPersonal() {
+            return plain != null || part.shape().equals(Text.ENCRYPTED);
+        }
+    }
 
-    /** A value and the objects that it refers to. */
-    record Described(Shape root, Map<String, Structure> definitions) {
+    /**
+     * A JSON object.
+     *
+     * @param getters the names of members that are written and not read
+     */
+    record Structure(SequencedMap<String, Member> members, Set<String> getters, Set<String> unmodelled) {}
+
+    /**
+     * A value and the objects that it refers to.
+     *
+     * @param isComplete false for a contract of release 9e1fd961, which has no plain values, getters or unmodelled facts
+     * @param unmodelled the settings of the mapper
+     */
+    record Described(Shape root, Map<String, Structure> definitions, boolean isComplete, Set<String> unmodelled) {
 
         Structure structure(Reference reference) {
             var structure = definitions.get(reference.definition());

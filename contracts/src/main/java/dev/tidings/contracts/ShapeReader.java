@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.tidings.ConfigurationException;
 import dev.tidings.contracts.Shape.Choice;
 import dev.tidings.contracts.Shape.Described;
-import dev.tidings.contracts.Shape.Fraction;
 import dev.tidings.contracts.Shape.Member;
 import dev.tidings.contracts.Shape.Opaque;
 import dev.tidings.contracts.Shape.Part;
@@ -18,38 +18,17 @@ import dev.tidings.contracts.Shape.Sequence;
 import dev.tidings.contracts.Shape.Structure;
 import dev.tidings.contracts.Shape.Table;
 import dev.tidings.contracts.Shape.Text;
-import dev.tidings.contracts.Shape.Truth;
 import dev.tidings.contracts.Shape.Variants;
-import dev.tidings.contracts.Shape.Whole;
 import dev.tidings.spi.PersonalComponent;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.net.URI;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.Period;
-import java.time.Year;
-import java.time.YearMonth;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Currency;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
@@ -69,104 +48,92 @@ import tools.jackson.databind.jsontype.impl.AsDeductionTypeDeserializer;
  */
 final class ShapeReader {
 
-    private static final Map<Class<?>, Shape> SCALARS = scalars();
-
-    /** The format of an encrypted text. */
-    static final String PERSONAL = "personal";
-
-    private static final SequencedSet<String> NO_ALIASES = new LinkedHashSet<>();
-
     private final JsonMapper mapper;
     private final DeserializationContext context;
     private final Map<JavaType, String> names = new HashMap<>();
     private final Map<String, Structure> definitions = new TreeMap<>();
+    private final Unmodelled unmodelled;
+
+    /** The number of personal values around the current one. Release 9e1fd961 accepts any inclusion within them. */
+    private int encryptions;
 
     private ShapeReader(JsonMapper mapper) {
         this.mapper = mapper;
         this.context = mapper._deserializationContext();
+        this.unmodelled = new Unmodelled(mapper);
     }
 
     /** @param mapper the one of the message format, not the application's own */
     static Described read(Class<? extends Record> dataClass, JsonMapper mapper) {
         var reader = new ShapeReader(mapper);
-        var root = reader.shapeOf(mapper.constructType(dataClass));
-        return new Described(root, reader.definitions);
+        var facts = reader.unmodelled.ofMapper();
+        var root = reader.shapeOf(mapper.constructType(dataClass), facts);
+        return new Described(root, reader.definitions, true, facts);
     }
 
-    private static Map<Class<?>, Shape> scalars() {
-        var shapes = new HashMap<Class<?>, Shape>();
-        shapes.put(String.class, Text.ANY);
-        shapes.put(char.class, new Text("char"));
-        shapes.put(Character.class, new Text("char"));
-        shapes.put(UUID.class, new Text("uuid"));
-        shapes.put(URI.class, new Text("uri-reference"));
-        shapes.put(Currency.class, new Text("currency"));
-        shapes.put(Locale.class, new Text("locale"));
-        for (var time : Set.of(Instant.class, OffsetDateTime.class, ZonedDateTime.class))
-            shapes.put(time, new Text("date-time"));
-        shapes.put(LocalDate.class, new Text("date"));
-        shapes.put(LocalDateTime.class, new Text("local-date-time"));
-        shapes.put(LocalTime.class, new Text("local-time"));
-        shapes.put(YearMonth.class, new Text("year-month"));
-        shapes.put(Duration.class, new Text("duration"));
-        shapes.put(Period.class, new Text("period"));
-        shapes.put(boolean.class, Truth.BOOLEAN);
-        shapes.put(Boolean.class, Truth.BOOLEAN);
-        putWholes(shapes);
-        shapes.put(float.class, Fraction.FLOAT);
-        shapes.put(Float.class, Fraction.FLOAT);
-        for (var number : Set.of(double.class, Double.class, OptionalDouble.class)) shapes.put(number, Fraction.DOUBLE);
-        shapes.put(BigDecimal.class, Fraction.DECIMAL);
-        return Map.copyOf(shapes);
-    }
-
-    private static void putWholes(Map<Class<?>, Shape> shapes) {
-        shapes.put(byte.class, Whole.INT8);
-        shapes.put(Byte.class, Whole.INT8);
-        shapes.put(short.class, Whole.INT16);
-        shapes.put(Short.class, Whole.INT16);
-        for (var number : Set.of(int.class, Integer.class, OptionalInt.class, Year.class))
-            shapes.put(number, Whole.INT32);
-        for (var number : Set.of(long.class, Long.class, OptionalLong.class)) shapes.put(number, Whole.INT64);
-        shapes.put(BigInteger.class, Whole.UNBOUNDED);
-    }
-
-    private Shape shapeOf(JavaType type) {
+    /** @param facts collects what the shape does not show; an object keeps its own facts */
+    private Shape shapeOf(JavaType type, Set<String> facts) {
         var reader = context.findContextualValueDeserializer(type, null);
-        if (!isKnown(reader)) return new Opaque(type.getRawClass().getSimpleName());
-        if (type.isReferenceType()) return shapeOf(type.getReferencedType());
-        if (type.isEnumType()) return choiceOf(type.getRawClass());
-        var scalar = SCALARS.get(type.getRawClass());
-        if (scalar != null) return scalar;
-        if (type.isMapLikeType())
-            return new Table(keyOf(type.getKeyType()), new Part(shapeOf(type.getContentType()), true));
-        if (type.isCollectionLikeType())
-            return new Sequence(
-                    new Part(shapeOf(type.getContentType()), true), Set.class.isAssignableFrom(type.getRawClass()));
-        if (type.isAbstract() || context.findTypeDeserializer(type) != null) return variantsOf(type);
-        if (reader instanceof BeanDeserializerBase value
-                && value.getValueInstantiator().canCreateUsingDelegate())
-            return shapeOf(value.getValueInstantiator().getDelegateType(mapper.deserializationConfig()));
+        if (!isKnown(reader)) return opaque(type, facts);
+        if (type.isReferenceType()) return shapeOf(type.getReferencedType(), facts);
+        if (type.isEnumType()) {
+            facts.addAll(unmodelled.ofEnum(type));
+            return choiceOf(type.getRawClass());
+        }
+        var scalar = Scalars.of(type.getRawClass());
+        if (scalar != null) {
+            facts.addAll(unmodelled.ofScalar(type, scalar));
+            return scalar;
+        }
+        if (type.isMapLikeType() || type.isCollectionLikeType()) return containerOf(type, facts);
+        if (type.isAbstract() || context.findTypeDeserializer(type) != null) return variantsOf(type, facts);
+        if (reader instanceof BeanDeserializerBase wrapper
+                && wrapper.getValueInstantiator().canCreateUsingDelegate()) {
+            var value = wrapper.getValueInstantiator().getDelegateType(mapper.deserializationConfig());
+            facts.addAll(unmodelled.ofWrapper(type, value));
+            return shapeOf(value, facts);
+        }
         return type.getRawClass().isRecord() && reader instanceof BeanDeserializerBase bean
                 ? structureOf(type, bean)
-                : new Opaque(type.getRawClass().getSimpleName());
+                : opaque(type, facts);
+    }
+
+    private Opaque opaque(JavaType type, Set<String> facts) {
+        facts.addAll(unmodelled.inside(type));
+        return new Opaque(type.getRawClass().getSimpleName());
+    }
+
+    private Shape containerOf(JavaType type, Set<String> facts) {
+        facts.addAll(unmodelled.ofClass(type));
+        return type.isMapLikeType()
+                ? new Table(keyOf(type.getKeyType(), facts), new Part(shapeOf(type.getContentType(), facts), true))
+                : new Sequence(
+                        new Part(shapeOf(type.getContentType(), facts), true),
+                        Set.class.isAssignableFrom(type.getRawClass()));
     }
 
     /** Returns a text, because names in JSON are texts. */
-    private Shape keyOf(JavaType type) {
-        return switch (shapeOf(type)) {
+    private Shape keyOf(JavaType type, Set<String> facts) {
+        return switch (shapeOf(type, facts)) {
             case Text text -> text;
             case Choice choice -> choice;
-            default -> new Text(type.getRawClass().getSimpleName().toLowerCase(Locale.ROOT));
+            default -> {
+                if (Scalars.of(type.getRawClass()) == null) facts.addAll(unmodelled.inside(type));
+                yield new Text(type.getRawClass().getSimpleName().toLowerCase(Locale.ROOT));
+            }
         };
     }
 
     /** Returns false for a custom deserializer, because it may accept anything. */
-    private static boolean isKnown(ValueDeserializer<?> outer) {
+    private static boolean isKnown(ValueDeserializer<?> reader) {
+        var origin = innermost(reader).getClass().getName();
+        return origin.startsWith("tools.jackson.") || origin.startsWith("dev.tidings.json.");
+    }
+
+    static ValueDeserializer<?> innermost(ValueDeserializer<?> outer) {
         var reader = outer;
         while (reader instanceof DelegatingDeserializer delegating) reader = delegating.getDelegatee();
-        var origin = reader.getClass().getName();
-        return origin.startsWith("tools.jackson.") || origin.startsWith("dev.tidings.json.");
+        return reader;
     }
 
     private Choice choiceOf(Class<?> type) {
@@ -195,9 +162,11 @@ final class ShapeReader {
         var components = new ArrayList<SettableBeanProperty>();
         bean.creatorProperties().forEachRemaining(components::add);
         components.sort(Comparator.comparingInt(SettableBeanProperty::getCreatorIndex)); // in the order of declaration
+        var written = unmodelled.writtenBy(type);
         var members = new LinkedHashMap<String, Member>();
-        for (var component : components) members.put(component.getName(), member(type, component));
-        definitions.put(name, new Structure(members));
+        for (var component : components)
+            members.put(component.getName(), member(type, component, written.remove(component.getName())));
+        definitions.put(name, new Structure(members, written, unmodelled.ofStructure(type)));
         return new Reference(name);
     }
 
@@ -207,20 +176,33 @@ final class ShapeReader {
         return name;
     }
 
-    private Member member(JavaType owner, SettableBeanProperty component) {
+    private Member member(JavaType owner, SettableBeanProperty component, boolean isWritten) {
         var config = mapper.deserializationConfig();
         var nulls = config.getAnnotationIntrospector().findSetterInfo(config, component.getMember());
         boolean nullable = nulls.getValueNulls() != Nulls.FAIL;
-        if (!nullable) requireAlwaysWritten(owner, component);
-        if (isEncrypted(owner, component)) return new Member(new Part(new Text(PERSONAL), true), NO_ALIASES);
-        if (isWrittenByHand(component))
-            return new Member(new Part(new Opaque(component.getName()), nullable), NO_ALIASES);
-        var shape = component.getValueTypeDeserializer() == null
-                ? shapeOf(component.getType())
-                : variantsOf(component.getType());
+        if (!nullable && encryptions == 0) requireAlwaysWritten(owner, component);
+        var facts = unmodelled.ofComponent(owner, component);
+        if (!isWritten) facts.add("not written");
+        var personal = personalOf(owner, component);
+        boolean isEncrypted = personal != null && personal.erased() == null; // any other type becomes a text
+        if (isEncrypted) encryptions++;
+        var plain = new Part(withContent(shapeOf(component, facts), nulls), nullable);
+        if (isEncrypted) encryptions--;
         var aliases = new LinkedHashSet<String>();
-        for (var alias : component.findAliases(config)) aliases.add(alias.getSimpleName());
-        return new Member(new Part(withContent(shape, nulls), nullable), aliases);
+        if (!isWrittenByHand(component))
+            for (var alias : component.findAliases(config)) aliases.add(alias.getSimpleName());
+        return new Member(
+                isEncrypted ? new Part(Text.ENCRYPTED, true) : plain, aliases, personal == null ? null : plain, facts);
+    }
+
+    private Shape shapeOf(SettableBeanProperty component, Set<String> facts) {
+        boolean isByHand = isWrittenByHand(component);
+        if (isByHand || component.getMember().hasAnnotation(JsonSubTypes.class))
+            facts.addAll(unmodelled.inside(component));
+        if (isByHand) return new Opaque(component.getName());
+        return component.getValueTypeDeserializer() == null
+                ? shapeOf(component.getType(), facts)
+                : variantsOf(component.getType(), facts);
     }
 
     /** Applies the component's rule for null elements also to nested lists and maps. */
@@ -234,13 +216,10 @@ final class ShapeReader {
         };
     }
 
-    /** Returns whether encryption changes the shape: every personal value becomes a text. */
-    private static boolean isEncrypted(JavaType owner, SettableBeanProperty component) {
+    private static @Nullable PersonalComponent personalOf(JavaType owner, SettableBeanProperty component) {
         var components = owner.getRawClass().getRecordComponents();
         int index = component.getCreatorIndex();
-        var personal =
-                components == null || index >= components.length ? null : PersonalComponent.of(components[index]);
-        return personal != null && personal.erased() == null;
+        return components == null || index >= components.length ? null : PersonalComponent.of(components[index]);
     }
 
     /** Returns whether an annotation sets the form of the component. */
@@ -280,21 +259,24 @@ final class ShapeReader {
                 : null;
     }
 
-    private Shape variantsOf(JavaType type) {
+    private Shape variantsOf(JavaType type, Set<String> facts) {
         var types = context.findTypeDeserializer(type);
         boolean isMember = types != null
                 && !(types instanceof AsDeductionTypeDeserializer)
                 && (types.getTypeInclusion() == JsonTypeInfo.As.PROPERTY
                         || types.getTypeInclusion() == JsonTypeInfo.As.EXISTING_PROPERTY);
-        if (!isMember) return new Opaque(type.getRawClass().getSimpleName());
+        if (!isMember) return opaque(type, facts);
         var config = mapper.deserializationConfig();
         var annotated = context.introspectClassAnnotations(type);
         var byName = new TreeMap<String, Reference>();
         for (var subtype : config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, annotated)) {
             var structure = referenceTo(subtype.getType());
             if (structure != null) byName.put(nameOf(subtype), structure);
+            else if (mapper.constructType(subtype.getType()).isConcrete())
+                facts.addAll(unmodelled.inside(mapper.constructType(subtype.getType())));
         }
-        if (byName.isEmpty()) return new Opaque(type.getRawClass().getSimpleName());
+        if (byName.isEmpty()) return opaque(type, facts);
+        facts.addAll(unmodelled.ofClass(type));
         var fallback = types.getDefaultImpl();
         return new Variants(
                 types.getPropertyName(), new LinkedHashMap<>(byName), fallback == null ? null : referenceTo(fallback));

@@ -27,37 +27,47 @@ public record Verdict(Change change, List<Misfit> forOldReaders, List<Misfit> fo
      */
     static Verdict of(List<Contract> earlier, Contract now) {
         var latest = earlier.getLast();
-        if (latest.isSameAs(now)) return new Verdict(Change.NONE, List.of(), List.of(), List.of());
+        var unrecorded = latest.version().equals(now.version()) ? List.<String>of() : Unrecorded.in(latest, now);
+        if (latest.isSameAs(now)) return new Verdict(Change.NONE, List.of(), List.of(), unrecorded);
         var forOld = new LinkedHashSet<Misfit>();
         var forNew = new LinkedHashSet<Misfit>();
+        var doubts = new LinkedHashSet<Doubt>();
         var shape = now.described();
         var known = latest.described();
         for (var each : earlier) {
             var before = each.described();
-            forOld.addAll(without(Fit.misfits(shape, before), Fit.misfits(known, before)));
-            forNew.addAll(without(Fit.misfits(before, shape), Fit.misfits(before, known)));
+            // The findings of the latest version were settled then.
+            var old = Fit.of(shape, before, false);
+            var settledOld = Fit.of(known, before, false);
+            var young = Fit.of(before, shape, true);
+            var settledYoung = Fit.of(before, known, true);
+            forOld.addAll(old.misfitsBeyond(settledOld));
+            forNew.addAll(young.misfitsBeyond(settledYoung));
+            if (before.isComplete()) doubts.addAll(old.doubtsBeyond(settledOld));
+            for (var doubt : young.doubtsBeyond(settledYoung))
+                if (doubt.kind() == Doubt.Kind.UNDECLARED) doubts.add(doubt);
         }
         var warnings = new ArrayList<String>();
         boolean isRouted = Routes.compare(latest, now, warnings);
+        for (var doubt : doubts) warnings.add(doubt.toString());
+        warnings.addAll(unrecorded);
         warnings.addAll(Renames.between(known, shape));
         warnings.addAll(Fit.losses(shape, known));
         return new Verdict(
-                change(isRouted, forOld, forNew, latest, now), List.copyOf(forOld), List.copyOf(forNew), warnings);
-    }
-
-    /** Leaves out the misfits of the latest version, because they were settled then. */
-    private static List<Misfit> without(List<Misfit> misfits, List<Misfit> settled) {
-        return misfits.stream().filter(misfit -> !settled.contains(misfit)).toList();
+                change(isRouted && doubts.isEmpty(), forOld, forNew, latest, now),
+                List.copyOf(forOld),
+                List.copyOf(forNew),
+                warnings);
     }
 
     private static Change change(
-            boolean isRouted,
+            boolean arrives,
             LinkedHashSet<Misfit> forOld,
             LinkedHashSet<Misfit> forNew,
             Contract latest,
             Contract now) {
-        if (!isRouted || !forOld.isEmpty()) return Change.MAJOR;
+        if (!arrives || !forOld.isEmpty()) return Change.MAJOR;
         if (!forNew.isEmpty()) return Change.MINOR_WITH_UPCASTER;
-        return Canonical.of(latest.described()).equals(Canonical.of(now.described())) ? Change.PATCH : Change.MINOR;
+        return Canonical.areSame(latest.described(), now.described()) ? Change.PATCH : Change.MINOR;
     }
 }
