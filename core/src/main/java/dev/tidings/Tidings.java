@@ -612,7 +612,7 @@ public final class Tidings implements AutoCloseable {
         }
 
         /**
-         * Stores at each start which data the subscriptions accept. {@code ./tidings contracts can-publish} then tells
+         * Stores every minute which data the subscriptions accept. {@code ./tidings contracts can-publish} then tells
          * publishers which subscribers a change breaks. Needs a store.
          *
          * @param contracts {@code new RecordContracts()} of module {@code tidings-contracts}

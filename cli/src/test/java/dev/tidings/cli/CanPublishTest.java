@@ -1,14 +1,20 @@
 package dev.tidings.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.tidings.EventType;
+import dev.tidings.Personal;
+import dev.tidings.Subject;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.contracts.ContractFolder;
 import dev.tidings.contracts.RecordContracts;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Announcements.Announcement;
+import dev.tidings.testkit.memory.InMemoryBroker;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -74,6 +80,70 @@ class CanPublishTest {
 
         assertThat(told.exitCode()).isZero();
         assertThat(told.out()).contains("bell.rung 1.1.0 breaks no subscriber");
+    }
+
+    /** Starts the town's service, waits for its announcement, and returns it. */
+    private static Tidings started(PostgresStore store, Class<? extends Record> reads, String version) {
+        var tidings = Tidings.builder()
+                .source("urn:town")
+                .broker(InMemoryBroker.create().connect())
+                .store(store)
+                .format(CloudEventsJson.format())
+                .announceContracts(new RecordContracts())
+                .subscribe(Subscription.of("clock.queue").on(reads, (message, tx) -> {}))
+                .build();
+        tidings.start();
+        await()
+                .until(() -> store.announcements().list().stream()
+                        .anyMatch(each -> each.version().equals(version)));
+        return tidings;
+    }
+
+    @Test
+    void an_old_instance_still_breaks_after_a_new_one_was_withdrawn(Parts parts) throws SQLException {
+        var town = town(parts);
+        var old = started(PostgresStore.of(parts.dataSource(), town.schema()), BellRung.class, "1.0.0");
+        try (old) {
+            started(PostgresStore.of(parts.dataSource(), town.schema()), SilentBellRung.class, "1.1.0")
+                    .close();
+
+            var told = ask(town);
+
+            assertThat(told.exitCode()).isEqualTo(3);
+            assertThat(told.out()).containsPattern("clock.queue .* 1.0.0 +breaks");
+        }
+    }
+
+    @Test
+    void the_announcement_of_an_earlier_release_counts_until_a_person_retires_it(Parts parts) throws SQLException {
+        var town = town(parts, reading("clock.queue", BellRung.class));
+        started(PostgresStore.of(parts.dataSource(), town.schema()), SilentBellRung.class, "1.1.0")
+                .close();
+        var told = ask(town);
+        assertThat(told.exitCode()).isEqualTo(3);
+        assertThat(told.out()).contains("contracts retire --earlier-release clock.queue");
+
+        assertThat(town.run("contracts", "retire", "--earlier-release", "clock.queue")
+                        .exitCode())
+                .isZero();
+
+        told = ask(town);
+        assertThat(told.exitCode()).isZero();
+        assertThat(told.out()).containsPattern("clock.queue .* 1.1.0 +fine");
+    }
+
+    @EventType(value = "bell.rung", version = "1.2.0")
+    record SecretBellRung(@Subject String bell, @Personal String tower) {}
+
+    @Test
+    void a_subscriber_breaks_if_its_text_becomes_personal(Parts parts) throws SQLException {
+        ContractFolder.at(directory).acknowledge(CloudEventsJson.format(), SecretBellRung.class);
+
+        var told = town(parts, reading("map.queue", Tower.class))
+                .run("contracts", "can-publish", directory.toString(), "bell.rung", "1.2.0");
+
+        assertThat(told.exitCode()).isEqualTo(3);
+        assertThat(told.out()).containsPattern("map.queue .* breaks +\\$.tower: it is personal");
     }
 
     @Test

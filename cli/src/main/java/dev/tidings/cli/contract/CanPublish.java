@@ -80,7 +80,7 @@ final class CanPublish implements Callable<Integer> {
             store.complain("→ " + e.remedy());
             return Exit.FAILED;
         }
-        return store.withAll(stores -> answer(Subscribers.of(wanted, stores, bound), versions, stores));
+        return store.withAll(stores -> answer(Subscribers.of(wanted, versions, stores, bound), versions, stores));
     }
 
     /** @return null without {@code --management} */
@@ -117,6 +117,10 @@ final class CanPublish implements Callable<Integer> {
         }
         store.print("");
         store.print("→ " + advice(subscribers));
+        for (var queue : subscribers.perhapsOutdated())
+            store.print(
+                    "  An earlier release of Tidings announced " + queue + ". If none of its instances runs any more:"
+                            + " tidings contracts retire --earlier-release " + queue);
         if (management == null) store.print("  Subscribers without Tidings are not listed. --management finds them.");
     }
 

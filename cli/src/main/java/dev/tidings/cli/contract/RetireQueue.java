@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "retire",
         description = {
             "Deletes the announcements of a queue that no longer exists, in all schemas of the database or only in",
-            "--schema. A service that still uses the queue announces it again when it starts."
+            "--schema. A service that still uses the queue announces it again within a minute."
         },
         mixinStandardHelpOptions = true)
 final class RetireQueue implements Callable<Integer> {
@@ -24,6 +25,11 @@ final class RetireQueue implements Callable<Integer> {
     @Parameters(paramLabel = "QUEUE", description = "Name of the queue, as tidings contracts can-publish shows it.")
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private String queue;
+
+    @Option(
+            names = "--earlier-release",
+            description = "Delete only the announcements of Tidings 9e1fd961, after its last instance has stopped.")
+    private boolean earlierRelease;
 
     RetireQueue(Store store) {
         this.store = store;
@@ -36,7 +42,10 @@ final class RetireQueue implements Callable<Integer> {
 
     private int retire(List<StoreInspection> stores) {
         boolean known = false;
-        for (var inspected : stores) known |= inspected.announcements().retire(queue);
+        for (var inspected : stores)
+            known |= earlierRelease
+                    ? EarlierRelease.retire(inspected.announcements(), queue)
+                    : inspected.announcements().retire(queue);
         if (known) store.print("Retired: " + queue + ".");
         else store.complain("There are no announcements for " + queue + ".");
         return known ? Exit.DONE : Exit.NOT_SO;

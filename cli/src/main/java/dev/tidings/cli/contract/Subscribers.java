@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 
@@ -20,13 +21,15 @@ final class Subscribers {
     private static final String NOBODY = "-";
 
     private final List<Subscriber> all;
+    private final Set<String> perhapsOutdated;
 
-    private Subscribers(List<Subscriber> all) {
+    private Subscribers(List<Subscriber> all, Set<String> perhapsOutdated) {
         this.all = all;
+        this.perhapsOutdated = perhapsOutdated;
     }
 
     /**
-     * One queue.
+     * One version of the subscriber of a queue.
      *
      * @param service the schema of the service
      * @param reads the version that it announces
@@ -50,20 +53,28 @@ final class Subscribers {
         }
     }
 
-    /** @param bound the queues that get the messages; null without the management plug-in */
-    static Subscribers of(Contract published, List<StoreInspection> stores, @Nullable Set<String> bound) {
+    /**
+     * @param versions all accepted contracts of the type
+     * @param bound the queues that get the messages; null without the management plug-in
+     */
+    static Subscribers of(
+            Contract published, List<Contract> versions, List<StoreInspection> stores, @Nullable Set<String> bound) {
+        var perhapsOutdated = new TreeSet<String>();
         var all = new ArrayList<Subscriber>();
         for (var store : stores) {
             var announcements = store.announcements().list();
-            for (var each : announcements)
-                if (each.type().equals(published.type()))
-                    all.add(new Subscriber(
-                            each.queue(), store.schema(), each.version(), Readability.of(published, each.contract())));
+            for (var each : announcements) {
+                if (!each.type().equals(published.type())) continue;
+                var readability = Readability.of(published, each.contract(), versions);
+                all.add(new Subscriber(each.queue(), store.schema(), each.version(), readability));
+                if (!(readability instanceof Readability.Fine) && EarlierRelease.hasSuccessor(each, announcements))
+                    perhapsOutdated.add(each.queue());
+            }
             if (bound == null && announcements.isEmpty()) addSilent(all, store);
         }
         if (bound != null) addUnknown(all, bound);
-        all.sort(comparing(Subscriber::queue).thenComparing(Subscriber::service));
-        return new Subscribers(all);
+        all.sort(comparing(Subscriber::queue).thenComparing(Subscriber::service).thenComparing(Subscriber::reads));
+        return new Subscribers(all.stream().distinct().toList(), perhapsOutdated);
     }
 
     /**
@@ -86,6 +97,11 @@ final class Subscribers {
                         NOBODY,
                         NOBODY,
                         new Readability.Unknown("it gets the messages, and nobody has announced that it reads them")));
+    }
+
+    /** Returns the queues whose objection comes from an earlier release of Tidings that may no longer run. */
+    Set<String> perhapsOutdated() {
+        return perhapsOutdated;
     }
 
     boolean isEmpty() {

@@ -11,28 +11,51 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Announcements;
 import dev.tidings.spi.store.Announcements.Announcement;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Announces the message types that the subscriptions read, as soon as the database answers. Thread-safe. */
+/**
+ * Announces the message types that the subscriptions read, as soon as the database answers. Thread-safe.
+ *
+ * <p>Each version of an application announces under a name of its own, and renews its announcements every minute. A
+ * running version removes the others when they stop renewing. So the last version stays when all have stopped. Release
+ * 9e1fd961 announces once, under the source alone. It may still run, so only a person removes its announcements.
+ */
 public final class ContractAnnouncer {
 
     private static final Logger log = LoggerFactory.getLogger(ContractAnnouncer.class);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final Duration RENEWAL = Duration.ofMinutes(1);
+    private static final int SILENT_ROUNDS = 5;
 
     private final Announcements announcements;
-    private final String application;
+    private final String source;
     private final List<Subscription> subscriptions;
     private final MessageContracts contracts;
     private final MessageFormat format;
     private final Environment environment;
     private final BackgroundTask task;
+
+    // Only the task's thread uses these.
+    private final Map<String, Sighting> others = new HashMap<>();
+    private List<Reading> reads = List.of();
+    private String application = "";
+
+    private record Reading(String queue, String type, String version, String contract) {}
+
+    /** The last renewal of another version, and the number of rounds since it was first seen. */
+    private record Sighting(Instant renewal, int silentRounds) {}
 
     public ContractAnnouncer(
             Announcements announcements,
@@ -42,13 +65,13 @@ public final class ContractAnnouncer {
             MessageFormat format,
             Environment environment) {
         this.announcements = announcements;
-        this.application = source.toString();
+        this.source = source.toString();
         this.subscriptions = List.copyOf(subscriptions);
         this.contracts = contracts;
         this.format = format;
         this.environment = environment;
         this.task = BackgroundTask.of(
-                "tidings-contracts", environment, new FailurePauses(FIRST_PAUSE, LONGEST_PAUSE), this::announce);
+                "tidings-contracts", environment, new FailurePauses(FIRST_PAUSE, RENEWAL), this::announce);
     }
 
     public void start() {
@@ -60,22 +83,57 @@ public final class ContractAnnouncer {
     }
 
     private Duration announce() {
-        var all = new ArrayList<Announcement>();
-        for (var subscription : subscriptions)
-            for (var type : MessageTypes.of(subscription.handled()).all()) add(all, subscription.queue(), type);
-        announcements.replace(application, all);
-        task.stop();
-        return Duration.ZERO;
+        if (application.isEmpty()) describe();
+        var seen = Map.copyOf(others);
+        others.clear(); // after a failure the count begins again, because the others may have failed too
+        var now = environment.now();
+        announcements.replace(
+                application,
+                reads.stream()
+                        .map(each ->
+                                new Announcement(application, each.queue, each.type, each.version, each.contract, now))
+                        .toList());
+        removeStopped(seen);
+        return RENEWAL;
+    }
+
+    /** Counts rounds and compares no times, because the clocks of instances may differ. */
+    private void removeStopped(Map<String, Sighting> seen) {
+        var renewals = new HashMap<String, Instant>();
+        for (var each : announcements.list())
+            if (each.application().startsWith(source + " ")
+                    && !each.application().equals(application)) renewals.put(each.application(), each.since());
+        var sightings = new HashMap<String, Sighting>();
+        renewals.forEach((other, renewal) -> {
+            var last = seen.get(other);
+            int silence = last != null && last.renewal.equals(renewal) ? last.silentRounds + 1 : 0;
+            if (silence >= SILENT_ROUNDS) announcements.replace(other, List.of());
+            else sightings.put(other, new Sighting(renewal, silence));
+        });
+        others.putAll(sightings);
+    }
+
+    /** Sorts the types, so that all instances of a version get the same name and write their rows in the same order. */
+    private void describe() {
+        reads = subscriptions.stream()
+                .flatMap(subscription -> MessageTypes.of(subscription.handled()).all().stream()
+                        .map(type -> reading(subscription.queue(), type)))
+                .sorted(Comparator.comparing(Reading::queue).thenComparing(Reading::type))
+                .toList();
+        var all = reads.stream()
+                .map(each -> String.join("\n", each.queue, each.type, each.version, each.contract))
+                .collect(Collectors.joining("\n"));
+        application = source + " " + UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Leaves the contract empty if the type cannot be described. Publishers then see that it is unknown. */
-    private void add(List<Announcement> all, String queue, MessageType type) {
+    private Reading reading(String queue, MessageType type) {
         var contract = "";
         try {
             contract = contracts.describe(type, format);
         } catch (RuntimeException e) {
             log.warn("cannot describe contract, queue={} type={}: {}", queue, type.name(), e.toString());
         }
-        all.add(new Announcement(application, queue, type.name(), type.version(), contract, environment.now()));
+        return new Reading(queue, type.name(), type.version(), contract);
     }
 }

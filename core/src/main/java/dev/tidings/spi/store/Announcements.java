@@ -26,8 +26,11 @@ public interface Announcements {
     /**
      * One type that the subscriber of a queue reads.
      *
+     * @param application the source, a space, and an id for the set of contracts, so that versions of an application
+     *     stand side by side. Release 9e1fd961 writes only the source
      * @param version the version that the subscriber knows
      * @param contract the text form of {@code ./tidings contracts}
+     * @param since the time of the last renewal
      */
     record Announcement(
             String application, String queue, String type, String version, String contract, Instant since) {}

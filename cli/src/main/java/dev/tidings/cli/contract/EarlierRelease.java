@@ -1,0 +1,35 @@
+package dev.tidings.cli.contract;
+
+import dev.tidings.spi.store.Announcements;
+import dev.tidings.spi.store.Announcements.Announcement;
+import java.util.List;
+
+/** Announcements of release 9e1fd961. Its instances do not renew them, so nobody can tell whether they still run. */
+final class EarlierRelease {
+
+    private EarlierRelease() {}
+
+    /** Returns whether that release made the announcement, and its application has since announced with a later one. */
+    static boolean hasSuccessor(Announcement announcement, List<Announcement> all) {
+        return all.stream().anyMatch(other -> other.application().startsWith(announcement.application() + " "));
+    }
+
+    /** @return false if that release has not announced the queue */
+    static boolean retire(Announcements announcements, String queue) {
+        var all = announcements.list();
+        var applications = all.stream()
+                .filter(each -> each.queue().equals(queue))
+                .map(Announcement::application)
+                .filter(application -> !application.contains(" "))
+                .distinct()
+                .toList();
+        for (var application : applications)
+            announcements.replace(
+                    application,
+                    all.stream()
+                            .filter(each -> each.application().equals(application)
+                                    && !each.queue().equals(queue))
+                            .toList());
+        return !applications.isEmpty();
+    }
+}
