@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ext.javatime.deser.LocalDateDeserializer;
 import tools.jackson.databind.ext.javatime.ser.LocalDateSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -253,9 +254,14 @@ class HiddenChangesTest {
     @Test
     void a_subscriber_reads_what_the_publishers_mapper_really_writes() {
         var contracts = ContractFolder.at(directory);
-        contracts.accept(format(longsAsTexts()), Stayed.class);
+        var written = DateTimeFormatter.ofPattern("dd/MM/yyyy", Locale.ROOT);
+        var read = DateTimeFormatter.ofPattern("[dd/MM/yyyy][yyyy-MM-dd]", Locale.ROOT);
+        var slashes = new SimpleModule()
+                .addSerializer(new LocalDateSerializer(written))
+                .addDeserializer(LocalDate.class, new LocalDateDeserializer(read));
+        contracts.accept(format(JsonMapper.builder().addModule(slashes)), Stayed.class);
 
-        assertThatThrownBy(() -> contracts.verifyUse(FORMAT, Stayed.class)).hasMessageContaining("$.data.room");
+        assertThatThrownBy(() -> contracts.verifyUse(FORMAT, Stayed.class)).hasMessageContaining("$.data.day");
     }
 
     @EventType(value = TYPE, version = "1.0.1")

@@ -83,9 +83,10 @@ class PassedChangesTest {
         static Case of(int seed) {
             var random = new Random(seed * 0x9E3779B97F4A7C15L);
             var edits = new ArrayList<>(List.of(EDITS.get(seed % EDITS.size())));
-            var before = Kind.struct(random, 2);
-            while (edits.getFirst().of(before, new Random(0)).isEmpty()) before = Kind.struct(random, 2);
             boolean isPlain = seed < EDITS.size();
+            int depth = isPlain && edits.contains(Edit.CONSTANT_REMOVED) ? 0 : 2; // few messages reach a deep constant
+            var before = Kind.struct(random, depth);
+            while (edits.getFirst().of(before, new Random(0)).isEmpty()) before = Kind.struct(random, depth);
             while (!isPlain && random.nextInt(4) == 0) edits.add(Kind.pick(EDITS, random));
             var after = before;
             for (var edit : edits) {
