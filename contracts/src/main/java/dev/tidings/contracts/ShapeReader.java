@@ -166,7 +166,7 @@ final class ShapeReader {
         var members = new LinkedHashMap<String, Member>();
         for (var component : components)
             members.put(component.getName(), member(type, component, written.remove(component.getName())));
-        definitions.put(name, new Structure(members, written, unmodelled.ofStructure(type)));
+        definitions.put(name, new Structure(members, written, unmodelled.ofStructure(type, components)));
         return new Reference(name);
     }
 

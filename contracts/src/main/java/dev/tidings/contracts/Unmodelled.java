@@ -93,7 +93,7 @@ final class Unmodelled {
     }
 
     /** Returns the facts about an object that is read from its members. */
-    Set<String> ofStructure(JavaType type) {
+    Set<String> ofStructure(JavaType type, List<SettableBeanProperty> read) {
         var annotated = annotated(type);
         var members = new ArrayList<AnnotatedMember>();
         annotated.memberMethods().forEach(members::add);
@@ -102,7 +102,14 @@ final class Unmodelled {
                 && members.stream()
                         .flatMap(AnnotatedMember::annotations)
                         .noneMatch(annotation -> RESHAPING.contains(annotation.annotationType()));
-        return isPlain ? ofClass(type) : inside(type);
+        if (!isPlain) return inside(type);
+        var facts = ofClass(type);
+        var components = type.getRawClass().getRecordComponents();
+        var indexes = read.stream().map(SettableBeanProperty::getCreatorIndex).toList();
+        for (int i = 0; i < components.length; i++)
+            if (!indexes.contains(i) && !components[i].getAnnotatedType().isAnnotationPresent(Nullable.class))
+                facts.add(READ + "without the required " + components[i].getName());
+        return facts;
     }
 
     /** Returns the facts about a component, without its type. */
