@@ -11,6 +11,7 @@ import dev.tidings.cli.subscription.SubscriptionsCommand;
 import dev.tidings.cli.text.Tool;
 import dev.tidings.cli.unhandled.DeadLetterCommand;
 import dev.tidings.cli.unhandled.RetriesCommand;
+import dev.tidings.contracts.ContractException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.InstantSource;
@@ -130,6 +131,10 @@ public final class Launcher {
     /** Prints an internal error. Only developers need its stack trace. */
     private static int tellFault(Exception fault, CommandLine command, Map<String, String> environment) {
         var err = command.getErr();
+        if (fault instanceof ContractException damagedFile) {
+            err.println(damagedFile.getMessage());
+            return Exit.FAILED;
+        }
         var secrets = new EnvironmentVariables(environment);
         err.println(secrets.withoutSecrets("Internal error: " + fault));
         if (environment.containsKey(STACK_TRACE)) err.println(secrets.withoutSecrets(stackTrace(fault)));

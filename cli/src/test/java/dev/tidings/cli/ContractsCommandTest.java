@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.EventType;
 import dev.tidings.contracts.ContractFolder;
 import dev.tidings.json.CloudEventsJson;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,18 @@ class ContractsCommandTest {
 
         assertThat(told.exitCode()).isEqualTo(3);
         assertThat(told.out()).contains("$.strokes: a number may not fit", "major version");
+    }
+
+    @Test
+    void a_damaged_file_is_reported_with_its_line() throws IOException {
+        Files.writeString(directory.resolve("bell.rung/1.1.0.json"), "{\n<<<<<<< HEAD\n");
+
+        var told = run("contracts", "diff", directory.toString(), "bell.rung", "1.0.0", "1.1.0");
+
+        assertThat(told.exitCode()).isEqualTo(1);
+        assertThat(told.err())
+                .contains("1.1.0.json has a merge marker in line 2")
+                .doesNotContain("Internal error");
     }
 
     @Test

@@ -204,7 +204,7 @@ public final class ContractFolder {
                     List.of("The constructor of " + type.dataClass().getSimpleName()
                             + " refuses the samples that Tidings generates. Write the data of one valid message to "
                             + samples(now).resolve("sample.json") + ", then accept again."));
-        write(fileOf(now), now.acknowledging(decisions).sealed());
+        write(fileOf(now), ContractFiles.text(now.acknowledging(decisions)));
         samples.forEach((name, sample) -> write(samples(now).resolve(name), sample + "\n"));
     }
 
@@ -280,19 +280,9 @@ public final class ContractFolder {
     public List<Contract> versions(String type) {
         return files(folder.resolve(type)).stream()
                 .filter(file -> VERSION.matcher(file.getFileName().toString()).matches())
-                .map(this::contract)
+                .map(file -> ContractFiles.contract(folder, file))
                 .sorted(Comparator.comparing(contract -> Version.of(contract.version())))
                 .toList();
-    }
-
-    private Contract contract(Path file) {
-        var contract = Contract.unsealed(read(file));
-        if (contract == null)
-            throw new ContractException(
-                    List.of(
-                            folder.relativize(file)
-                                    + " was changed after it was accepted. Services may rely on it: undo the change, and accept a new version."));
-        return contract;
     }
 
     private Path fileOf(Contract contract) {
@@ -306,18 +296,16 @@ public final class ContractFolder {
     private static List<Path> files(Path directory) {
         if (!Files.isDirectory(directory)) return List.of();
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(Files::isRegularFile).sorted().collect(Collectors.toList());
+            return files.filter(file -> Files.isRegularFile(file) && !ContractFiles.isForeign(file))
+                    .sorted()
+                    .collect(Collectors.toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private String read(Path sample) {
+        return ContractFiles.sample(folder, sample);
     }
 
     private static void write(Path file, String text) {
