@@ -63,6 +63,14 @@ class SagaCommandTest {
     }
 
     @Test
+    void the_json_of_a_state_keeps_the_digits_of_its_numbers(Parts parts) throws SQLException {
+        var rows = stuck(parts);
+        parts.execute("update %s.saga set state = '{\"sum\": 12345678901234567.10}'".formatted(rows.schema()));
+
+        assertThat(rows.run("saga", "show", ID.toString(), "--json").out()).contains("12345678901234567.10");
+    }
+
+    @Test
     void a_stuck_saga_can_be_resumed(Parts parts) throws SQLException {
         var rows = stuck(parts);
 

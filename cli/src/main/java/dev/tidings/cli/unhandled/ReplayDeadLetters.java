@@ -7,6 +7,7 @@ import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.text.SavedText;
 import dev.tidings.postgres.StoreInspection;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.core.JacksonException;
 
 @Command(
         name = "replay",
@@ -96,34 +96,36 @@ final class ReplayDeadLetters implements Callable<Integer> {
         return ReplayPace.DEFAULT.perSecond(rate).stopAbove(stopAbove / 100);
     }
 
-    private byte[] body(Path file) {
+    private String body(Path file) {
         try {
             if (Files.size(file) > LARGEST_BODY) throw store.wrong("--body: " + file + " is larger than any message.");
-            var bytes = Files.readAllBytes(file);
-            if (JsonText.parse(bytes).isMissingNode()) throw store.wrong("--body: " + file + " is empty.");
-            return bytes;
+            var text = SavedText.of(Files.readAllBytes(file));
+            var fault = JsonText.fault(text);
+            if (fault != null) throw store.wrong("--body: " + file + " is not JSON, " + fault);
+            return text;
         } catch (NoSuchFileException e) {
             throw store.wrong("--body: there is no file " + file + ".");
         } catch (AccessDeniedException e) {
             throw store.wrong("--body: " + file + " cannot be read by this user.");
         } catch (IOException e) {
             throw store.wrong("--body: " + file + " cannot be read: " + e.getMessage() + ".");
-        } catch (JacksonException e) {
-            var at = e.getLocation();
-            throw store.wrong("--body: " + file + " is not JSON, line " + at.getLineNr() + ", column "
-                    + at.getColumnNr() + ": " + e.getOriginalMessage());
+        } catch (IllegalArgumentException e) {
+            throw store.wrong("--body: " + file + " " + e.getMessage());
         }
     }
 
-    private int replay(StoreInspection inspected, UnhandledFilter filter, byte[] edited) {
+    private int replay(StoreInspection inspected, UnhandledFilter filter, String text) {
         long id = requireNonNull(filter.ids()).iterator().next();
-        boolean done;
+        var found = inspected.deadLetters().find(id);
+        if (found.isEmpty()) return report(0, 0, false, filter);
         try {
-            done = inspected.deadLetters().replay(id, edited);
-        } catch (IllegalArgumentException e) { // personal data in plain text
-            throw store.wrong("--body: " + e.getMessage());
+            boolean done = inspected
+                    .deadLetters()
+                    .replay(id, BodyText.body(text, found.get().properties()));
+            return report(done ? 1 : 0, 0, false, filter);
+        } catch (IllegalArgumentException e) {
+            throw store.wrong("--body: " + body + " cannot be replayed: " + e.getMessage());
         }
-        return report(done ? 1 : 0, 0, false, filter);
     }
 
     private int replay(StoreInspection inspected, UnhandledFilter filter, ReplayPace pace) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.cli.text.JsonLayout;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.deadletter.DeadLetter;
@@ -16,7 +17,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.core.JacksonException;
 
 @Command(
         name = "show",
@@ -53,13 +53,13 @@ final class ShowDeadLetter implements Callable<Integer> {
             return Exit.NOT_SO;
         }
         var content = found.get();
-        if (bodyAlone) return body(content.current());
+        if (bodyAlone) return body(content);
         store.print(json ? JsonText.indented(Json.of(content)) : told(content));
         return Exit.DONE;
     }
 
-    private int body(byte[] body) {
-        var text = Json.text(body);
+    private int body(DeadLetter.Content content) {
+        var text = BodyText.of(content.current(), content.properties());
         if (text == null) {
             store.complain("The body is not text. --json prints it in base64.");
             return Exit.NOT_SO;
@@ -98,9 +98,9 @@ final class ShowDeadLetter implements Callable<Integer> {
         if (discarded != null) line(told, "discarded", discarded.at() + ", because: " + discarded.reason());
         headers(told, content);
         if (content.stack() != null) section(told, "stack", content.stack());
-        section(told, "body, " + content.body().length + " bytes", readable(content.body()));
+        section(told, "body, " + content.body().length + " bytes", readable(content.body(), content));
         var edited = content.edited();
-        if (edited != null) section(told, "edited body, " + edited.length + " bytes", readable(edited));
+        if (edited != null) section(told, "edited body, " + edited.length + " bytes", readable(edited, content));
         return told.toString().stripTrailing();
     }
 
@@ -137,14 +137,11 @@ final class ShowDeadLetter implements Callable<Integer> {
                 .forEach(each -> told.append("  ").append(each).append('\n'));
     }
 
-    private static String readable(byte[] body) {
-        try {
-            return JsonText.indented(JsonText.parse(body));
-        } catch (JacksonException e) { // shown as it is
-            var text = Json.text(body);
-            return text != null
-                    ? text
-                    : "base64 " + new String(Base64.getMimeEncoder().encode(body), StandardCharsets.US_ASCII);
-        }
+    private static String readable(byte[] body, DeadLetter.Content content) {
+        var text = BodyText.of(body, content.properties());
+        if (text == null)
+            return "base64 " + new String(Base64.getMimeEncoder().encode(body), StandardCharsets.US_ASCII);
+        var json = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        return JsonText.isJson(json) ? JsonLayout.indented(json) : text;
     }
 }

@@ -1,0 +1,73 @@
+package dev.tidings.cli.unhandled;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tidings.MessageProperties;
+import dev.tidings.cli.text.Printable;
+import dev.tidings.internal.text.SavedText;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The conversion between a message's body and the text that a person edits. A corrected message keeps its properties,
+ * so the service reads the new body in the charset that they declare.
+ */
+final class BodyText {
+
+    private static final Pattern CHARSET = Pattern.compile("(?i); *charset=([^;]*)");
+    private static final Set<String> PLAIN = Set.of("", "identity", "utf-8", "utf8");
+
+    private BodyText() {}
+
+    /** Returns null if the body is not text. */
+    static @Nullable String of(byte[] body, MessageProperties properties) {
+        try {
+            var charset = charsetOf(properties);
+            if (!charset.equals(UTF_8))
+                return charset.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+            var exact = Json.text(body);
+            if (exact != null && exact.indexOf('\0') < 0) return exact;
+            // Many binary bodies are valid UTF-16, too.
+            var converted = SavedText.decoded(body);
+            return converted.stripLeading().startsWith("{") ? converted : exact;
+        } catch (CharacterCodingException | IllegalArgumentException e) {
+            return Json.text(body);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the service could not read this text as the body; says why */
+    static byte[] body(String text, MessageProperties properties) {
+        var encoding = properties.contentEncoding();
+        if (encoding != null && !PLAIN.contains(encoding.strip().toLowerCase(Locale.ROOT)))
+            throw unsupported("content encoding " + encoding);
+        var charset = charsetOf(properties);
+        if (!charset.canEncode()) throw unsupported("charset " + charset.name());
+        if (!charset.newEncoder().canEncode(text))
+            throw new IllegalArgumentException("the message declares the charset " + charset.name()
+                    + ", which lacks a character of the file. Write it as a JSON escape.");
+        return text.getBytes(charset);
+    }
+
+    private static Charset charsetOf(MessageProperties properties) {
+        var declared = CHARSET.matcher(properties.contentType() == null ? "" : properties.contentType());
+        if (!declared.find()) return UTF_8;
+        var name = declared.group(1).replace("\"", "").strip();
+        try {
+            var charset = Charset.forName(name);
+            return charset.equals(US_ASCII) ? UTF_8 : charset;
+        } catch (IllegalArgumentException e) {
+            throw unsupported("charset " + name);
+        }
+    }
+
+    private static IllegalArgumentException unsupported(String what) {
+        return new IllegalArgumentException("the message declares the " + Printable.of(what)
+                + ", which is not supported. Publish the message again, and discard this one.");
+    }
+}
