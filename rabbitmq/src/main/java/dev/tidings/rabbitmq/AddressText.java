@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.rabbitmq.client.Address;
 import dev.tidings.ConfigurationException;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -147,7 +149,14 @@ final class AddressText {
             from = percent + 3;
         }
         bytes.writeBytes(text.substring(from).getBytes(UTF_8));
-        return bytes.toString(UTF_8);
+        try {
+            return UTF_8.newDecoder()
+                    .decode(ByteBuffer.wrap(bytes.toByteArray()))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw new ConfigurationException("The broker's address has percent-encoded text that is not UTF-8."
+                    + " Encode the UTF-8 bytes of each character, such as %C3%A4 instead of %E4. " + ENCODE);
+        }
     }
 
     private static int octet(String text, int percent) {

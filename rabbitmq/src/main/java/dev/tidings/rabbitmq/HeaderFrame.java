@@ -52,6 +52,7 @@ final class HeaderFrame {
         int table = at.position();
         int end = table + Integer.BYTES + at.getInt();
         int copied = table + Integer.BYTES;
+        at.limit(end); // refuses a table that is longer than its frame, and a value that is longer than its table
         ByteArrayOutputStream kept = null; // rarely needed
         while (at.position() < end) {
             skip(at, Byte.toUnsignedInt(at.get()));

@@ -61,6 +61,17 @@ class HeaderFrameTest {
     }
 
     @Test
+    void a_table_with_a_wrong_length_is_left_to_the_client() throws IOException {
+        var payload = payload(Map.of("deep", nested(33)));
+        int lengthAt = after("gzip", payload);
+
+        for (int length : new int[] {1, 20, payload.length, Integer.MAX_VALUE, -1}) {
+            ByteBuffer.wrap(payload).putInt(lengthAt, length);
+            assertThat(HeaderFrame.readable(payload)).as("length %d", length).isNull();
+        }
+    }
+
+    @Test
     void headers_are_found_without_a_content_type() throws IOException {
         var bare = Properties.outgoing(MessageProperties.none().headers(Map.of("deep", nested(33))));
 

@@ -110,6 +110,7 @@ class RabbitAddressTest {
         "amqp://@host, a user but no password",
         "amqp://user:%s3cret@host, a % that is not followed by two hexadecimal digits",
         "amqp://user:s3cret%2@host, a % that is not followed by two hexadecimal digits",
+        "amqp://user:s3cret%E4@host, is not UTF-8",
         "amqp://user:s3cret@host/a/b, a slash that is not encoded",
         "amqp://user:s3cret@host?verify=s3cret, has an unknown parameter",
         "amqp://user:s3cret@host?heartbeat, has an unknown parameter",
