@@ -58,15 +58,18 @@ final class TraceParent {
 
     /** Returns whether this trace is recorded. Fast, because every publish calls it. */
     static boolean isSampled(@Nullable String traceparent) {
-        return traceparent != null
-                && isPlain(traceparent)
-                && (Character.digit(traceparent.charAt(FLAGS + 1), 16) & 1) == 1;
+        if (traceparent == null) return false;
+        return isPlain(traceparent)
+                ? (Character.digit(traceparent.charAt(FLAGS + 1), 16) & 1) == 1
+                : readAll(traceparent, null).isSampled();
     }
 
     /** Checks the format, because malformed text would throw later. */
     private static boolean isPlain(String traceparent) {
         return traceparent.length() == LENGTH
                 && traceparent.startsWith("00-")
+                && traceparent.charAt(SPAN - 1) == '-'
+                && traceparent.charAt(FLAGS - 1) == '-'
                 && isHex(traceparent.charAt(FLAGS))
                 && isHex(traceparent.charAt(FLAGS + 1));
     }
