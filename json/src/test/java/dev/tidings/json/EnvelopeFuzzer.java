@@ -29,7 +29,8 @@ public final class EnvelopeFuzzer {
     private EnvelopeFuzzer() {}
 
     public static void fuzzerTestOneInput(byte[] input) {
-        var parts = new String(input, ISO_8859_1).split("\n\n", 2);
+        var text = new String(input, ISO_8859_1);
+        var parts = text.split("\n\n", 2);
         var properties = properties(parts.length == 2 ? parts[0] : "");
         var body = PLACEHOLDER.matcher(parts[parts.length - 1]).replaceAll('"' + SECRET + '"');
         Message<?> read;
@@ -37,8 +38,8 @@ public final class EnvelopeFuzzer {
             read = decode(properties, body.getBytes(ISO_8859_1));
         } catch (InvalidMessageException e) {
             assertThat(e.getMessage()).hasSizeLessThan(1000).doesNotContain("\n", "\r", "\0", "\033");
-            // The fuzzer may learn the secret, and use it as a name.
-            if (e.reason() != Reason.INVALID_ENVELOPE && !parts[parts.length - 1].contains(SECRET))
+            // A refusal may quote names and attributes, and the fuzzer may put the secret there.
+            if (e.reason() != Reason.INVALID_ENVELOPE && !text.contains(SECRET))
                 assertThat(e.getMessage()).doesNotContain(SECRET);
             return;
         } catch (UnknownTypeException e) {
