@@ -29,7 +29,7 @@ public final class ContractFolder {
 
     private static final String ACCEPT = "tidings.contracts";
     private static final String SUFFIX = ".json";
-    private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+\\.json");
+    private static final Pattern VERSION = Pattern.compile("(?i)\\d+\\.\\d+\\.\\d+\\.json");
 
     private final Path folder;
 

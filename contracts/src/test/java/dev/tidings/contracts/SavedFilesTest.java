@@ -136,6 +136,15 @@ class SavedFilesTest {
     }
 
     @Test
+    void an_extension_in_capitals_hides_no_contract() throws IOException {
+        var clean = verdicts();
+
+        Files.move(directory.resolve(CONTRACT), directory.resolve(CONTRACT.replace(".json", ".JSON")));
+
+        assertThat(verdicts()).isEqualTo(clean);
+    }
+
+    @Test
     void sorted_keys_hide_no_edit() throws IOException {
         edit(CONTRACT, text -> sorted(text.replace("int64", "int32")));
 
