@@ -25,6 +25,15 @@ class TraceParentTest {
         assertThat(TraceParent.read("01" + SAMPLE.substring(2) + "-more")).isNotNull();
     }
 
+    @Test
+    void a_header_is_ignored_if_no_message_can_carry_it() {
+        var longest = "01" + SAMPLE.substring(2) + "-" + "x".repeat(199);
+
+        assertThat(longest).hasSize(255);
+        assertThat(TraceParent.read(longest)).isNotNull();
+        assertThat(TraceParent.read(longest + "x")).isNull();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
