@@ -190,7 +190,7 @@ public final class ContractFolder {
                 && earlier.getLast().version().equals(now.version())
                 && earlier.getLast().isSameAs(now)) {
             var completed = Unrecorded.completed(earlier.getLast(), now, acknowledges);
-            if (completed != null) write(fileOf(now), completed.sealed());
+            if (completed != null) write(fileOf(now), ContractFiles.text(completed));
             return;
         }
         if (Files.exists(fileOf(now)))

@@ -2,6 +2,7 @@ package dev.tidings.contracts;
 
 import dev.tidings.contracts.Witnesses.Weight;
 import dev.tidings.contracts.Witnesses.Witness;
+import dev.tidings.internal.text.SavedText;
 import dev.tidings.spi.InvalidMessageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +29,6 @@ record Trial(Contract accepted, Wire wire, boolean hasKey) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
-
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** No upcaster applies to messages of this version. */
     private static final String LAST_VERSION = "999999999.0.0";
@@ -65,13 +64,13 @@ record Trial(Contract accepted, Wire wire, boolean hasKey) {
     private static List<String> linesOf(Path file) {
         if (!Files.exists(file)) return List.of();
         try {
-            return Files.readString(file)
-                    .replace(BYTE_ORDER_MARK, "")
-                    .lines()
-                    .map(String::strip)
-                    .toList();
+            var content = Files.readAllBytes(file);
+            if (SavedText.decoded(content).isBlank()) return List.of();
+            return SavedText.of(content).lines().map(String::strip).toList();
+        } catch (IllegalArgumentException e) {
+            throw new ContractException(List.of(file + " " + e.getMessage()));
         } catch (IOException e) {
-            throw new ContractException(List.of(file + " cannot be read as UTF-8: " + e));
+            throw new ContractException(List.of(file + " cannot be read: " + e));
         }
     }
 
