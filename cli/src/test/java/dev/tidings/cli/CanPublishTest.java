@@ -93,9 +93,8 @@ class CanPublishTest {
                 .subscribe(Subscription.of("clock.queue").on(reads, (message, tx) -> {}))
                 .build();
         tidings.start();
-        await()
-                .until(() -> store.announcements().list().stream()
-                        .anyMatch(each -> each.version().equals(version)));
+        await().until(() -> store.announcements().list().stream()
+                .anyMatch(each -> each.version().equals(version)));
         return tidings;
     }
 

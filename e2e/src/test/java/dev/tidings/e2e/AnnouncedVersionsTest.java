@@ -64,9 +64,7 @@ class AnnouncedVersionsTest {
         }
 
         void awaitRound(int before) {
-            Awaitility.await()
-                    .pollInterval(Duration.ofMillis(2))
-                    .until(() -> rounds.get() > before);
+            Awaitility.await().pollInterval(Duration.ofMillis(2)).until(() -> rounds.get() > before);
         }
 
         @Override
