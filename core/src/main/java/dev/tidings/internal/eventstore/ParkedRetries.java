@@ -2,9 +2,12 @@ package dev.tidings.internal.eventstore;
 
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.eventstore.StreamId;
+import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.EventLog;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +25,11 @@ final class ParkedRetries {
     private final EventLog events;
     private final Blame blame = new Blame();
 
+    private @Nullable StreamId current;
+
+    /** The number of events for the next batch of the current stream. A failure lowers it. */
+    private int limit = BatchSize.LARGEST;
+
     ParkedRetries(ShardLease lease, TimedBatches batches, ParkedStreams parked, EventLog events) {
         this.lease = lease;
         this.batches = batches;
@@ -37,28 +45,39 @@ final class ParkedRetries {
     void continueWith(ParkedStream left, Set<String> types, long position) throws Exception {
         var stream = left.stream();
         var known = parked.get(stream);
+        if (known.retries() >= ParkedStreams.MOST_RETRIES) {
+            park(
+                    left,
+                    new IllegalStateException(ParkedStreams.MOST_RETRIES
+                            + " retries ended without a result: the instance ended, or a database did not answer"));
+            return;
+        }
+        if (!stream.equals(current)) limit = BatchSize.LARGEST;
+        current = stream;
+        int most = limit;
         lease.inTransaction((batch, permit) -> {
             parked.beginRetry(batch.connection(), stream);
             return permit;
         });
         try {
             var next = batches.run((batch, permit) -> {
-                var version = catchUp(batch, left, types, position);
+                var version = catchUp(batch, left, types, position, most);
                 parked.storeProgress(batch.connection(), known, version);
                 return version;
             });
             parked.progressed(known, next);
+            limit = next.isEmpty() ? BatchSize.LARGEST : Math.min(2 * most, BatchSize.LARGEST);
             if (next.isEmpty()) log.info("{}: {} is up to date again", lease.name(), stream);
         } catch (TimedBatches.FailedException e) {
-            blame.require(stream + " " + left.version(), e);
-            failed(left, e.failure());
+            requireBlame(left, e);
+            failed(left, e);
         }
     }
 
     /** Returns the version with which the next batch begins; empty if the stream is up to date. */
-    private OptionalLong catchUp(TimedBatches.Batch batch, ParkedStream left, Set<String> types, long position)
-            throws Exception {
-        var page = events.read(batch.connection(), left.stream(), left.version() - 1, BatchSize.LARGEST);
+    private OptionalLong catchUp(
+            TimedBatches.Batch batch, ParkedStream left, Set<String> types, long position, int most) throws Exception {
+        var page = events.read(batch.connection(), left.stream(), left.version() - 1, most);
         var due = page.stream()
                 .filter(event -> event.position() <= position
                         && types.contains(event.content().type()))
@@ -73,11 +92,44 @@ final class ParkedRetries {
                 .findFirst();
     }
 
-    private void failed(ParkedStream left, Throwable failure) throws Exception {
+    /** Throws a failure that no event has caused. {@link Blame} counts conflicts, so they use up no retry. */
+    private void requireBlame(ParkedStream left, TimedBatches.FailedException failed) throws Exception {
+        try {
+            blame.require(left.stream() + " " + left.version(), failed);
+        } catch (Exception e) {
+            if (DatabaseOutage.isConflict(e) || DatabaseOutage.isLockTimeout(e)) tryAgain(left);
+            throw e;
+        }
+    }
+
+    /** Parks the stream again only if its first event is the cause. Otherwise the next batch is smaller. */
+    private void failed(ParkedStream left, TimedBatches.FailedException failed) throws Exception {
         parked.read();
         // A commit can take effect and still throw an exception.
         if (!parked.contains(left.stream())
                 || parked.get(left.stream()).stream().version() != left.version()) return;
+        var event = failed.event();
+        if (event == null ? limit == 1 : event.version() == left.version()) {
+            park(left, failed.failure());
+            return;
+        }
+        limit = event == null ? 1 : Math.toIntExact(event.version() - left.version());
+        tryAgain(left);
+    }
+
+    /** Stores that the retry had a result, so that it does not count as one that ended the process. */
+    private void tryAgain(ParkedStream left) throws Exception {
+        var known = parked.get(left.stream());
+        var version = OptionalLong.of(left.version());
+        lease.inTransaction((batch, permit) -> {
+            parked.storeProgress(batch.connection(), known, version);
+            return permit;
+        });
+        parked.progressed(known, version);
+    }
+
+    private void park(ParkedStream left, Throwable failure) throws Exception {
+        current = null;
         log.warn("{}: {} failed again and stays parked: {}", lease.name(), left.stream(), failure.toString());
         lease.inTransaction((batch, permit) -> {
             parked.park(batch.connection(), left.stream(), left.version(), failure);

@@ -23,7 +23,7 @@ final class ParkedStreams {
     private static final int LONGEST_REASON = 1_000;
 
     /** A stream stays parked after so many retries without a result, for example because the process ended. */
-    private static final int MOST_RETRIES = 3;
+    static final int MOST_RETRIES = 3;
 
     private final ProjectionLog log;
     private final Shard shard;
@@ -53,7 +53,6 @@ final class ParkedStreams {
      */
     Optional<ParkedStream> nextRetry(Set<String> handled) {
         return parked.values().stream()
-                .filter(each -> each.retries() < MOST_RETRIES)
                 .filter(each -> each.stream().isRetryRequested()
                         || (each.awaited() != null && handled.contains(each.awaited())))
                 .map(Parked::stream)

@@ -85,7 +85,10 @@ class ProjectionInstancesTest {
         stage.passes(A_WHILE);
 
         assertThat(deaths).isEqualTo(6 + 3);
-        assertThat(parked()).hasSize(1);
+        assertThat(parked()).singleElement().satisfies(each -> {
+            assertThat(each.isRetryRequested()).isFalse();
+            assertThat(each.why()).contains("3 retries ended without a result");
+        });
     }
 
     private Instance startNewVersion() {
