@@ -15,7 +15,14 @@ import dev.tidings.eventstore.Snapshots;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
@@ -113,6 +120,53 @@ class SnapshotsTest {
         assertThat(count(Lossy.class, Lossy::new, s -> s.number() == null ? 0 : s.number()))
                 .containsExactly(1, 2, 3, 4, 5);
         assertThatOneLineNames(Lossy.class);
+    }
+
+    record Line(Set<Integer> waiting) {}
+
+    @Test
+    void a_set_that_would_lose_its_order_is_read_from_the_events() {
+        assertThat(count(
+                        Line.class,
+                        n -> new Line(new LinkedHashSet<>(List.of(n, 0))),
+                        s -> s.waiting().iterator().next()))
+                .containsExactly(1, 2, 3, 4, 5);
+        assertThatOneLineNames(Line.class);
+    }
+
+    record Seats(SortedMap<String, Integer> byName) {}
+
+    private static Seats seats(int number) {
+        var byName = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
+        byName.put("ada", number);
+        return new Seats(byName);
+    }
+
+    @Test
+    void a_map_that_would_lose_its_comparator_is_read_from_the_events() {
+        assertThat(count(Seats.class, SnapshotsTest::seats, s -> s.byName().getOrDefault("ADA", 0)))
+                .containsExactly(1, 2, 3, 4, 5);
+        assertThatOneLineNames(Seats.class);
+    }
+
+    @SuppressWarnings("NonApiType") // the declared type keeps the order
+    record Ordered(LinkedHashSet<Integer> line, NavigableSet<Integer> bids, Set<Integer> any) {
+        Ordered {
+            var highestFirst = new TreeSet<Integer>(Comparator.comparing(bid -> -bid));
+            highestFirst.addAll(bids);
+            bids = highestFirst;
+        }
+    }
+
+    @Test
+    void a_state_that_restores_its_order_keeps_its_snapshots() {
+        count(
+                Ordered.class,
+                n -> new Ordered(new LinkedHashSet<>(List.of(n, 0)), new TreeSet<>(List.of(n, 0)), Set.of(9, 8, 7)),
+                s -> s.bids().first());
+
+        assertThat(evolved).as("events 1 to 4, once to load or to save").isEqualTo(4);
+        assertThat(lines.list).isEmpty();
     }
 
     record Checked(int number) {
