@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.UUID;
 
 /** A fingerprint of a state's record: the names and types of its components, and of the records and enums in them. */
@@ -75,6 +77,9 @@ final class StateShape {
 
     private void addRisksOf(Class<?> type, Set<Type> visited) {
         if (type.equals(ZonedDateTime.class) || type.equals(Object.class)) text.append(" checked");
+        if (SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type)) text.append(" sorted");
+        // A generic record, and a type in an array or behind a wildcard, are not in the text yet.
+        if ((type.isRecord() || type.isEnum()) && !seen.contains(type)) add(type);
         if (type.isArray()) addRisks(type.getComponentType(), visited);
         if (type.isSealed()) for (var permitted : type.getPermittedSubclasses()) addRisks(permitted, visited);
         if (!type.isRecord()) return;
