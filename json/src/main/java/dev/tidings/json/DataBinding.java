@@ -105,8 +105,9 @@ final class DataBinding {
     }
 
     void write(JsonGenerator json, Object data) {
-        var mayHaveZones = requireWritable(data.getClass()).mayHaveZones();
-        writerFor(data.getClass()).writeValue(mayHaveZones ? Zones.noting(json) : json, data);
+        var findings = requireWritable(data.getClass());
+        writerFor(data.getClass())
+                .writeValue(findings.mayHaveZones() ? Zones.noting(json, findings.isWrapped()) : json, data);
     }
 
     /**
@@ -131,7 +132,8 @@ final class DataBinding {
 
     private Object bind(JsonParser parser, Class<?> dataClass) {
         var reader = readerFor(dataClass);
-        return findingsOn(dataClass).mayHaveZones() ? Zones.read(reader, parser) : reader.readValue(parser);
+        var findings = findingsOn(dataClass);
+        return findings.mayHaveZones() ? Zones.read(reader, parser, findings.isWrapped()) : reader.readValue(parser);
     }
 
     <T extends Record> T read(TokenBuffer tokens, Class<T> dataClass, String place) {

@@ -1,6 +1,7 @@
 package dev.tidings.json;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
@@ -104,12 +106,14 @@ final class DataSurvey {
     /**
      * @param isDoubtful some values may not be read back equal
      * @param hasOwnForm the application has chosen the JSON of a part
+     * @param isWrapped the data may have zones, and is inside an object or array that names its type
      * @param keyWithoutText describes a map whose keys cannot be written; null if there is none
      */
     record Findings(
             boolean isDoubtful,
             boolean hasOwnForm,
             boolean mayHaveZones,
+            boolean isWrapped,
             @Nullable String keyWithoutText) {}
 
     private DataSurvey(JsonMapper mapper, OwnForms ownForms, MapKeys keys) {
@@ -121,7 +125,22 @@ final class DataSurvey {
     static Findings of(Class<?> dataClass, JsonMapper mapper, OwnForms ownForms, MapKeys keys) {
         var survey = new DataSurvey(mapper, ownForms, keys);
         survey.visit(mapper.constructType(dataClass), "$");
-        return new Findings(survey.isDoubtful, survey.hasOwnForm, survey.mayHaveZones, survey.keyWithoutText);
+        var mayHaveZones = survey.mayHaveZones || collectsUnknownMembers(dataClass);
+        var isWrapped = mayHaveZones && isWrapped(dataClass, mapper);
+        return new Findings(survey.isDoubtful, survey.hasOwnForm, mayHaveZones, isWrapped, survey.keyWithoutText);
+    }
+
+    /** Such a record must not collect the zones of a publisher with another record. */
+    private static boolean collectsUnknownMembers(Class<?> record) {
+        return Stream.<AnnotatedElement>concat(
+                        Stream.of(record.getDeclaredMethods()), Stream.of(record.getDeclaredFields()))
+                .anyMatch(member -> member.isAnnotationPresent(JsonAnySetter.class));
+    }
+
+    private static boolean isWrapped(Class<?> record, JsonMapper mapper) {
+        var typing = mapper._serializationContext().findTypeSerializer(mapper.constructType(record));
+        return typing != null
+                && (typing.getTypeInclusion() == As.WRAPPER_OBJECT || typing.getTypeInclusion() == As.WRAPPER_ARRAY);
     }
 
     private void visit(JavaType type, String path) {

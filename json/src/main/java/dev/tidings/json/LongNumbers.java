@@ -9,7 +9,6 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.jdk.NumberSerializer;
-import tools.jackson.databind.ser.std.DelegatingSerializer;
 
 /** Refuses to write a number that has more digits than a reader accepts. */
 final class LongNumbers extends ValueSerializerModifier {
@@ -36,7 +35,7 @@ final class LongNumbers extends ValueSerializerModifier {
         return isLong && number.toString().chars().filter(Character::isDigit).count() > MOST_DIGITS;
     }
 
-    private static final class Bounded extends DelegatingSerializer {
+    private static final class Bounded extends ScalarWrapper {
 
         Bounded(ValueSerializer<?> usual) {
             super(usual);

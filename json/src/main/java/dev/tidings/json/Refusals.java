@@ -2,10 +2,13 @@ package dev.tidings.json;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
+import dev.tidings.Personal;
 import dev.tidings.TidingsException;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.TokenStreamContext;
@@ -90,15 +93,32 @@ final class Refusals {
         return path.length() > LONGEST_PATH ? path.substring(0, LONGEST_PATH) + "..." : path;
     }
 
-    /** Returns a path such as {@code $.data.lines[2].sku}. */
+    /** Returns a path such as {@code $.data.lines[2].sku}. Below a record with personal data, it omits the keys of maps. */
     static String path(String place, JacksonException e) {
         var path = new StringBuilder(place);
+        var mayBePersonal = false;
         for (var step : e.getPath()) {
             if (path.length() > LONGEST_PATH) return path.append("...").toString();
+            var owner = ownerOf(step);
             if (step.getPropertyName() == null)
                 path.append('[').append(step.getIndex()).append(']');
+            else if (mayBePersonal && Map.class.isAssignableFrom(owner)) path.append(".*");
             else path.append('.').append(Quoted.bare(step.getPropertyName()));
+            mayBePersonal |= hasPersonalComponent(owner);
         }
         return path.toString();
+    }
+
+    private static Class<?> ownerOf(JacksonException.Reference step) {
+        return switch (step.from()) {
+            case null -> Object.class;
+            case Class<?> type -> type;
+            case Object value -> value.getClass();
+        };
+    }
+
+    private static boolean hasPersonalComponent(Class<?> type) {
+        return type.isRecord()
+                && Arrays.stream(type.getRecordComponents()).anyMatch(each -> each.isAnnotationPresent(Personal.class));
     }
 }

@@ -21,7 +21,9 @@ final class StrictBinding {
         var builder = mapper.rebuild();
         refuseConversions(builder);
         keepTimesAndNames(builder);
-        builder.addModule(new SimpleModule("tidings-marked-texts").setSerializerModifier(new MarkedTexts()));
+        builder.addModule(new SimpleModule("tidings-marked-texts")
+                .setSerializerModifier(new MarkedTexts())
+                .setDeserializerModifier(MarkedTexts.forCreators()));
         return builder.deactivateDefaultTyping()
                 .annotationIntrospector(AnnotationIntrospector.pair(
                         new DeclaredNulls(), AnnotationIntrospector.pair(personal, builder.annotationIntrospector())))

@@ -1,10 +1,14 @@
 package dev.tidings.json;
 
+import java.time.DateTimeException;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.Month;
+import java.time.OffsetDateTime;
 import java.time.Year;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
@@ -27,25 +31,44 @@ final class TimesAsText extends ValueDeserializerModifier {
             DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
         var type = bean.getBeanClass();
         var isTime = type.getPackageName().equals("java.time") && !NO_TIMES.contains(type);
-        return isTime ? new FromText(deserializer) : deserializer;
+        return isTime ? new FromText(deserializer, type) : deserializer;
     }
 
     private static final class FromText extends DelegatingDeserializer {
 
-        FromText(ValueDeserializer<?> deserializer) {
+        private final Class<?> type;
+
+        FromText(ValueDeserializer<?> deserializer, Class<?> type) {
             super(deserializer);
+            this.type = type;
         }
 
         @Override
         protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> deserializer) {
-            return new FromText(deserializer);
+            return new FromText(deserializer, type);
         }
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) {
             if (parser.currentToken() != JsonToken.VALUE_STRING || isNumber(parser.getString()))
                 context.reportWrongTokenException(this, JsonToken.VALUE_STRING, "a time is a text");
-            return super.deserialize(parser, context);
+            var withoutZone = withoutZone(parser.getString());
+            return withoutZone == null ? super.deserialize(parser, context) : withoutZone;
+        }
+
+        /**
+         * A personal {@code ZonedDateTime} ends with its zone. Its contract is that of an {@code Instant} and an
+         * {@code OffsetDateTime}, so these must read it too. Returns null for any other text or type.
+         */
+        private @Nullable Object withoutZone(String text) {
+            int zone = text.endsWith("]") ? text.indexOf('[') : -1;
+            if (zone < 0 || (type != Instant.class && type != OffsetDateTime.class)) return null;
+            try {
+                var time = OffsetDateTime.parse(text.substring(0, zone));
+                return type == Instant.class ? time.toInstant() : time;
+            } catch (DateTimeException e) {
+                return null;
+            }
         }
 
         private static boolean isNumber(String text) {

@@ -31,7 +31,6 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.ext.javatime.ser.ZonedDateTimeSerializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.ValueSerializerModifier;
-import tools.jackson.databind.ser.std.DelegatingSerializer;
 import tools.jackson.databind.util.TokenBuffer;
 
 /**
@@ -57,23 +56,47 @@ final class Zones {
                 .setDeserializerModifier(new Readers());
     }
 
-    /** Returns a generator for the data that comes next. It adds the member if there are zones. */
-    static JsonGenerator noting(JsonGenerator json) {
-        return new Noting(json);
+    /**
+     * Returns a generator for the data that comes next. It adds the member if there are zones.
+     *
+     * @param isWrapped whether the record is inside an object or array that names its type. Readers allow nothing else there
+     */
+    static JsonGenerator noting(JsonGenerator json, boolean isWrapped) {
+        return new Noting(json, isWrapped);
     }
 
     /** Reads the value at the parser's current token with its zones, and leaves the parser at its last token. */
-    static Object read(ObjectReader reader, JsonParser parser) {
+    static Object read(ObjectReader reader, JsonParser parser, boolean isWrapped) {
         var data = TokenBuffer.forBuffering(parser, ObjectReadContext.empty()).overrideParentContext(null);
-        data.copyCurrentStructure(parser);
+        var byPointer = new HashMap<String, String>();
+        split(parser, isWrapped, data, byPointer);
         try (var tokens = data.asParserOnFirstToken(parser.objectReadContext())) {
-            return reader.withAttribute(Zones.class, in(data)).readValue(tokens);
+            return reader.withAttribute(Zones.class, in(data, byPointer)).readValue(tokens);
         }
     }
 
-    private static Zones in(TokenBuffer data) {
+    /** Copies a value without the member, because a record may collect unknown members. */
+    private static void split(JsonParser parser, boolean isWrapped, TokenBuffer data, Map<String, String> byPointer) {
+        data.copyCurrentEvent(parser);
+        if (!parser.currentToken().isStructStart()) return;
+        while (!parser.nextToken().isStructEnd()) {
+            if (parser.currentToken() == JsonToken.PROPERTY_NAME) {
+                if (!isWrapped && parser.currentName().equals(MEMBER)) {
+                    if (parser.nextToken() == JsonToken.START_OBJECT) byPointer.putAll(textsIn(parser));
+                    else parser.skipChildren();
+                    continue;
+                }
+                data.copyCurrentEvent(parser);
+                parser.nextToken();
+            }
+            if (isWrapped) split(parser, false, data, byPointer);
+            else data.copyCurrentStructure(parser);
+        }
+        data.copyCurrentEvent(parser);
+    }
+
+    private static Zones in(TokenBuffer data, Map<String, String> byPointer) {
         var zones = new Zones();
-        var byPointer = memberOf(data);
         if (byPointer.isEmpty()) return zones;
         try (var parser = data.asParser()) {
             while (parser.nextToken() != null) {
@@ -84,17 +107,6 @@ final class Zones {
             }
         }
         return zones;
-    }
-
-    private static Map<String, String> memberOf(TokenBuffer data) {
-        try (var parser = data.asParserOnFirstToken(ObjectReadContext.empty())) {
-            while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-                var isMember = parser.currentName().equals(MEMBER);
-                if (parser.nextToken() == JsonToken.START_OBJECT && isMember) return textsIn(parser);
-                parser.skipChildren();
-            }
-        }
-        return Map.of();
     }
 
     private static Map<String, String> textsIn(JsonParser object) {
@@ -123,9 +135,9 @@ final class Zones {
         private final int around;
         private final Map<String, String> zones = new LinkedHashMap<>();
 
-        Noting(JsonGenerator json) {
+        Noting(JsonGenerator json, boolean isWrapped) {
             super(json);
-            this.depth = json.streamWriteContext().getNestingDepth() + 1;
+            this.depth = json.streamWriteContext().getNestingDepth() + (isWrapped ? 2 : 1);
             this.around = pointer(json).length();
         }
 
@@ -161,7 +173,7 @@ final class Zones {
         }
     }
 
-    private static final class Writes extends DelegatingSerializer {
+    private static final class Writes extends ScalarWrapper {
 
         Writes(ValueSerializer<?> usual) {
             super(usual);
