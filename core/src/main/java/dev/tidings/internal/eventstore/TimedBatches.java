@@ -5,6 +5,7 @@ import dev.tidings.internal.consumer.pipeline.HandlerCall;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
 import dev.tidings.internal.consumer.pipeline.HandlerTimeoutException;
 import dev.tidings.internal.consumer.pipeline.NotBegunException;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.EventLog.EventRecord;
@@ -97,11 +98,7 @@ final class TimedBatches {
         var trace = new Trace();
         long began = environment.nanoTime();
         try {
-            return calls.run(
-                    "the start of a batch",
-                    call -> lease.inTransaction(
-                            call.unitOfWork(),
-                            (transaction, permit) -> new Batch(call, transaction, trace).run(work, permit)));
+            return calls.run("the start of a batch", call -> inTransaction(call, trace, work));
         } catch (NotBegunException e) {
             throw e.failure();
         } catch (Throwable e) {
@@ -113,6 +110,14 @@ final class TimedBatches {
                     && environment.nanoTime() - began >= lease.silence().toNanos()) lease.allowSilence(timeout);
             throw new FailedException(e, trace.event, trace.isClosed);
         }
+    }
+
+    /** The failure of a commit may quote the personal data of an event, so the keys are noted until it has ended. */
+    private <R> R inTransaction(HandlerCall call, Trace trace, Work<R> work) throws Exception {
+        return new UsedKeys()
+                .during(() -> lease.inTransaction(
+                        call.unitOfWork(),
+                        (transaction, permit) -> new Batch(call, transaction, trace).run(work, permit)));
     }
 
     /** How far a batch has come, for the thread that waits for it. */

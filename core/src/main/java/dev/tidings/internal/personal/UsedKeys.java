@@ -92,7 +92,7 @@ public final class UsedKeys {
         this.mayOutlastTransaction = mayOutlastTransaction;
     }
 
-    /** Runs work with these keys. Texts of its failure omit the values that it has decrypted. */
+    /** Runs work with these keys. Texts of its failure omit the values that it, or work within it, has decrypted. */
     @SuppressWarnings("CatchingUnchecked") // an Error has a text too
     public <R extends @Nullable Object, X extends Exception> R during(Work<R, X> work) throws X {
         var outer = OF_THREAD.get();
@@ -103,8 +103,12 @@ public final class UsedKeys {
             if (!decrypted.isEmpty()) HiddenTexts.hide(e, texts());
             throw e;
         } finally {
-            if (outer == null) OF_THREAD.remove();
-            else OF_THREAD.set(outer);
+            if (outer == null) {
+                OF_THREAD.remove();
+            } else {
+                OF_THREAD.set(outer);
+                decrypted.forEach(outer::decrypted);
+            }
         }
     }
 

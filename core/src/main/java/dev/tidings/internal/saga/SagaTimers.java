@@ -8,6 +8,7 @@ import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
 import dev.tidings.internal.monitoring.HandlerWatch;
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.saga.Saga;
@@ -109,21 +110,7 @@ final class SagaTimers {
     private boolean wakeOrPutOff(UUID id) throws SQLException {
         underWay = "saga " + id;
         try {
-            return unitOfWork.callAll(batch -> {
-                var locked = store.lockIfFree(batch.connection(), id);
-                if (locked == null) return false;
-                var process = requireNonNull(sagas.get(locked.saga().name()))
-                        .require(locked.saga().version());
-                var watched = watch.begin(SagaQueues.starts(locked.saga().name()), "saga " + id, null);
-                try (watched) {
-                    return batch.part(Correlation.of(locked.saga().correlationId()), tx -> {
-                        var asked = locked.asked();
-                        if (asked == null) wake(process, locked.saga(), tx);
-                        else applyRequest(process, locked.saga(), asked, tx);
-                        return true;
-                    });
-                }
-            });
+            return new UsedKeys().during(() -> wakeIfFree(id)); // a failed commit may quote personal data too
         } catch (Throwable e) {
             FaultLog.tell(() -> log.error(
                     "saga {} cannot continue; it is retried after a pause: {}",
@@ -133,6 +120,24 @@ final class SagaTimers {
             store.putOff(id, PUT_OFF, LogText.of(e));
             return true;
         }
+    }
+
+    private boolean wakeIfFree(UUID id) throws Exception {
+        return unitOfWork.callAll(batch -> {
+            var locked = store.lockIfFree(batch.connection(), id);
+            if (locked == null) return false;
+            var process = requireNonNull(sagas.get(locked.saga().name()))
+                    .require(locked.saga().version());
+            var watched = watch.begin(SagaQueues.starts(locked.saga().name()), "saga " + id, null);
+            try (watched) {
+                return batch.part(Correlation.of(locked.saga().correlationId()), tx -> {
+                    var asked = locked.asked();
+                    if (asked == null) wake(process, locked.saga(), tx);
+                    else applyRequest(process, locked.saga(), asked, tx);
+                    return true;
+                });
+            }
+        });
     }
 
     private static void wake(SagaProcess<?> process, KeptSaga saga, Transaction tx) throws Exception {
