@@ -132,8 +132,13 @@ final class ShapeReader {
 
     static ValueDeserializer<?> innermost(ValueDeserializer<?> outer) {
         var reader = outer;
-        while (reader instanceof DelegatingDeserializer delegating) reader = delegating.getDelegatee();
+        while (isWrapper(reader)) reader = reader.getDelegatee();
         return reader;
+    }
+
+    private static boolean isWrapper(ValueDeserializer<?> reader) {
+        return reader instanceof DelegatingDeserializer
+                || (reader.getClass().getName().startsWith("dev.tidings.json.") && reader.getDelegatee() != null);
     }
 
     private Choice choiceOf(Class<?> type) {

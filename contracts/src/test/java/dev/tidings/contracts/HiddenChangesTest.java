@@ -35,8 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ext.javatime.deser.LocalDateDeserializer;
 import tools.jackson.databind.ext.javatime.ser.LocalDateSerializer;
 import tools.jackson.databind.json.JsonMapper;
@@ -262,6 +265,21 @@ class HiddenChangesTest {
         contracts.accept(format(JsonMapper.builder().addModule(slashes)), Stayed.class);
 
         assertThatThrownBy(() -> contracts.verifyUse(FORMAT, Stayed.class)).hasMessageContaining("$.data.day");
+    }
+
+    @Test
+    void a_new_deserializer_for_a_time_is_reported() {
+        var compact = new SimpleModule().addDeserializer(LocalDate.class, new ValueDeserializer<LocalDate>() {
+            @Override
+            public LocalDate deserialize(JsonParser parser, DeserializationContext context) {
+                return LocalDate.parse(parser.getString(), DateTimeFormatter.BASIC_ISO_DATE);
+            }
+        });
+        var contracts = accepted(Stayed.class);
+
+        assertThatThrownBy(() -> contracts.verify(format(JsonMapper.builder().addModule(compact)), Stayed.class))
+                .isInstanceOf(ContractException.class)
+                .hasMessageContaining("$.data.day");
     }
 
     @EventType(value = TYPE, version = "1.0.1")

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -183,6 +184,7 @@ final class DataSurvey {
     private void visitComponent(RecordComponent component, JavaType record, String path) {
         var type = resolve(component.getGenericType(), record);
         isDoubtful |= !areHarmless(OwnForms.annotationsOf(component)) || mayBeLeftOut(type, record);
+        mayHaveZones |= component.getAccessor().isAnnotationPresent(JsonTypeInfo.class);
         // JSON has one null. It can stand for the empty Optional only if the component cannot be null itself.
         var isSafeOptional = OPTIONALS.contains(component.getType())
                 && !component.getAnnotatedType().isAnnotationPresent(Nullable.class);

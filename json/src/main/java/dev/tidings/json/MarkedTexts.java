@@ -4,19 +4,15 @@ import static dev.tidings.spi.PersonalCipher.MARK;
 
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.deser.ValueDeserializerModifier;
-import tools.jackson.databind.deser.bean.BeanDeserializerBase;
-import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.module.SimpleValueInstantiators;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.jdk.StringSerializer;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
@@ -55,44 +51,31 @@ final class MarkedTexts extends ValueSerializerModifier {
     }
 
     /** Returns the counterpart for types that are written as a text. Jackson passes their creator the raw text. */
-    static ValueDeserializerModifier forCreators() {
+    static SimpleValueInstantiators forCreators() {
         return new Creators();
     }
 
-    private static final class Creators extends ValueDeserializerModifier {
+    private static final class Creators extends SimpleValueInstantiators {
 
         private static final long serialVersionUID = 1;
 
         @Override
-        public ValueDeserializer<?> modifyDeserializer(
-                DeserializationConfig config, BeanDescription.Supplier data, ValueDeserializer<?> usual) {
-            if (!(usual instanceof BeanDeserializerBase bean)
-                    || !bean.getValueInstantiator().canCreateFromString()) return usual;
-            var value = data.get().findJsonValueAccessor();
+        public ValueInstantiator modifyValueInstantiator(
+                DeserializationConfig config, BeanDescription.Supplier data, ValueInstantiator usual) {
+            var value = usual.canCreateFromString() ? data.get().findJsonValueAccessor() : null;
             return value != null && value.getRawType() == String.class ? new Unescaping(usual) : usual;
         }
     }
 
-    private static final class Unescaping extends DelegatingDeserializer {
+    private static final class Unescaping extends ValueInstantiator.Delegating {
 
-        Unescaping(ValueDeserializer<?> usual) {
+        Unescaping(ValueInstantiator usual) {
             super(usual);
         }
 
         @Override
-        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> usual) {
-            return new Unescaping(usual);
-        }
-
-        @Override
-        public Object deserialize(JsonParser parser, DeserializationContext context) {
-            if (!parser.hasToken(JsonToken.VALUE_STRING) || !parser.getString().startsWith(ESCAPED))
-                return super.deserialize(parser, context);
-            var text = context.bufferForInputBuffering(parser);
-            text.writeString(read(parser.getString()));
-            try (var tokens = text.asParserOnFirstToken(context)) {
-                return super.deserialize(tokens, context);
-            }
+        public Object createFromString(DeserializationContext context, String text) {
+            return super.createFromString(context, read(text));
         }
     }
 

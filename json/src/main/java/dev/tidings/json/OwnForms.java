@@ -129,7 +129,7 @@ final class OwnForms {
     private boolean changes(Object sample) {
         try {
             return !sample.equals(strict.readValue(strict.writeValueAsString(sample), sample.getClass()));
-        } catch (JacksonException e) {
+        } catch (RuntimeException e) { // a deserializer of the application may throw anything
             return true;
         }
     }

@@ -118,8 +118,8 @@ final class PersonalValues extends NopAnnotationIntrospector {
 
         @Override
         public ValueDeserializer<?> createContextual(DeserializationContext context, BeanProperty property) {
-            return new OrErased(
-                    context.findContextualValueDeserializer(property.getType(), property), component.erased());
+            var usual = context.findContextualValueDeserializer(property.getType(), property);
+            return new OrErased(TypedDeserializer.of(usual, property.getType().getRawClass()), component.erased());
         }
 
         @Override

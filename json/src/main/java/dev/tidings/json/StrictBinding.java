@@ -23,7 +23,7 @@ final class StrictBinding {
         keepTimesAndNames(builder);
         builder.addModule(new SimpleModule("tidings-marked-texts")
                 .setSerializerModifier(new MarkedTexts())
-                .setDeserializerModifier(MarkedTexts.forCreators()));
+                .setValueInstantiators(MarkedTexts.forCreators()));
         return builder.deactivateDefaultTyping()
                 .annotationIntrospector(AnnotationIntrospector.pair(
                         new DeclaredNulls(), AnnotationIntrospector.pair(personal, builder.annotationIntrospector())))
@@ -33,7 +33,7 @@ final class StrictBinding {
                         .setSerializerModifier(new ElementNulls()))
                 .addModule(new SimpleModule("tidings-long-numbers").setSerializerModifier(new LongNumbers()))
                 .addModule(new MapKeys(mapper))
-                .addModule(Zones.module())
+                .addModule(Zones.module(mapper))
                 .enable(
                         DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
                         DeserializationFeature.FAIL_ON_INVALID_SUBTYPE,

@@ -39,7 +39,7 @@ final class TimesAsText extends ValueDeserializerModifier {
         private final Class<?> type;
 
         FromText(ValueDeserializer<?> deserializer, Class<?> type) {
-            super(deserializer);
+            super(TypedDeserializer.of(deserializer, type));
             this.type = type;
         }
 

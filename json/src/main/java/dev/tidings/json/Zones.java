@@ -20,15 +20,18 @@ import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.ext.javatime.ser.ZonedDateTimeSerializer;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.util.TokenBuffer;
@@ -50,9 +53,9 @@ final class Zones {
 
     private Zones() {}
 
-    static SimpleModule module() {
+    static SimpleModule module(JsonMapper application) {
         return new SimpleModule("tidings-zones")
-                .setSerializerModifier(new Writers())
+                .setSerializerModifier(new Writers(application))
                 .setDeserializerModifier(new Readers());
     }
 
@@ -164,33 +167,57 @@ final class Zones {
 
         private static final long serialVersionUID = 1;
 
+        private final JsonMapper application;
+
+        Writers(JsonMapper application) {
+            this.application = application;
+        }
+
         @Override
         public ValueSerializer<?> modifySerializer(
                 SerializationConfig config, BeanDescription.Supplier data, ValueSerializer<?> usual) {
             var losesZone = usual instanceof ZonedDateTimeSerializer
                     && !config.isEnabled(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
-            return losesZone ? new Writes(usual) : usual;
+            return losesZone ? new Writes(usual, readsSuffix()) : usual;
+        }
+
+        private boolean readsSuffix() {
+            var sample = "2026-07-01T12:00:00+02:00[Europe/Berlin]";
+            try {
+                var read = application
+                        .readerFor(ZonedDateTime.class)
+                        .without(DeserializationFeature.UNWRAP_ROOT_VALUE)
+                        .<ZonedDateTime>readValue('"' + sample + '"');
+                return ZonedDateTime.parse(sample).isEqual(read);
+            } catch (RuntimeException e) { // a deserializer of the application may throw anything
+                return false;
+            }
         }
     }
 
     private static final class Writes extends ScalarWrapper {
 
-        Writes(ValueSerializer<?> usual) {
+        /** Whether the deserializer reads a text that ends with its zone. */
+        private final boolean readsSuffix;
+
+        Writes(ValueSerializer<?> usual, boolean readsSuffix) {
             super(usual);
+            this.readsSuffix = readsSuffix;
         }
 
         @Override
         protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> usual) {
-            return new Writes(usual);
+            return new Writes(usual, readsSuffix);
         }
 
         /** Leaves a format of the application alone. */
         @Override
         public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
             var format = findFormatOverrides(context, property, ZonedDateTime.class);
-            return format.hasPattern() || format.hasTimeZone()
-                    ? _delegatee.createContextual(context, property)
-                    : super.createContextual(context, property);
+            if (format.hasPattern() || format.hasTimeZone()) return _delegatee.createContextual(context, property);
+            var hasOwnReader = property != null && property.getAnnotation(JsonDeserialize.class) != null;
+            return new Writes(
+                    context.handleSecondaryContextualization(_delegatee, property), readsSuffix && !hasOwnReader);
         }
 
         @Override
@@ -198,7 +225,8 @@ final class Zones {
             var time = (ZonedDateTime) value;
             var hasRegion = !(time.getZone() instanceof ZoneOffset);
             // The zone of a personal time is encrypted with it. Only Tidings reads this text.
-            if (hasRegion && json instanceof TokenBuffer && context.getAttribute(PersonalCipher.class) != null) {
+            var isPersonal = json instanceof TokenBuffer && context.getAttribute(PersonalCipher.class) != null;
+            if (hasRegion && isPersonal && readsSuffix) {
                 json.writeString(DateTimeFormatter.ISO_ZONED_DATE_TIME.format(time));
                 return;
             }
@@ -221,7 +249,7 @@ final class Zones {
     private static final class Reads extends DelegatingDeserializer {
 
         Reads(ValueDeserializer<?> usual) {
-            super(usual);
+            super(TypedDeserializer.of(usual, ZonedDateTime.class));
         }
 
         @Override

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
@@ -23,18 +24,28 @@ import dev.tidings.spi.PersonalCipher;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.ext.javatime.ser.ZonedDateTimeSerializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Zones, long numbers and marked texts work together with Jackson's annotations and with personal data. */
 class AnnotatedValuesTest {
@@ -170,6 +181,89 @@ class AnnotatedValuesTest {
         assertThat(keyed.decodeData(stored, Born.class).at()).isEqualTo(BERLIN);
         assertThat(keyed.decodeData(stored, BornWithOffset.class).at()).isEqualTo(BERLIN.toOffsetDateTime());
         assertThat(keyed.decodeData(stored, BornAtInstant.class).at()).isEqualTo(BERLIN.toInstant());
+    }
+
+    /** Has no {@code handledType}, as most deserializers of applications. */
+    private static <T> ValueDeserializer<T> reading(Function<String, T> parse) {
+        return new ValueDeserializer<>() {
+            @Override
+            public T deserialize(JsonParser parser, DeserializationContext context) {
+                return parse.apply(parser.getString());
+            }
+        };
+    }
+
+    private static MessageFormat formatWith(SimpleModule module) {
+        return CloudEventsJson.with(JsonMapper.builder().addModule(module).build(), Limits.DEFAULT);
+    }
+
+    record Due(LocalDateTime at) {}
+
+    @Test
+    void a_deserializer_of_the_application_may_read_only_its_own_form_of_a_time() {
+        var form = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
+        var format = formatWith(new SimpleModule()
+                .addDeserializer(LocalDateTime.class, reading(text -> LocalDateTime.parse(text, form))));
+        var due = new Due(BERLIN.toLocalDateTime());
+
+        assertThat(format.decodeData("{\"at\":\"2026-10-25 02:30\"}", Due.class))
+                .isEqualTo(due);
+        assertThat(Route.MESSAGE.write(format, due)).isNotEmpty();
+    }
+
+    @Test
+    void a_personal_time_keeps_the_form_that_the_mapper_reads() {
+        var form = DateTimeFormatter.RFC_1123_DATE_TIME;
+        var format = formatWith(new SimpleModule()
+                        .addSerializer(ZonedDateTime.class, new ZonedDateTimeSerializer(form))
+                        .addDeserializer(ZonedDateTime.class, reading(text -> ZonedDateTime.parse(text, form))))
+                .encrypting(new Remembering());
+
+        assertThat(Route.STORED.carry(format, new Born("1", BERLIN)))
+                .isEqualTo(new Born("1", BERLIN.withFixedOffsetZone()));
+    }
+
+    static final class OffsetOnly extends ValueDeserializer<ZonedDateTime> {
+
+        @Override
+        public ZonedDateTime deserialize(JsonParser parser, DeserializationContext context) {
+            return OffsetDateTime.parse(parser.getString()).toZonedDateTime();
+        }
+    }
+
+    record Trip(@JsonDeserialize(using = OffsetOnly.class) ZonedDateTime start) {}
+
+    record Travelled(
+            String id, @Personal(of = "id") @Nullable Trip trip) {}
+
+    @Test
+    void a_personal_time_keeps_the_form_that_its_own_deserializer_reads() {
+        assertThat(Route.STORED.carry(keyed, new Travelled("1", new Trip(BERLIN))))
+                .isEqualTo(new Travelled("1", new Trip(BERLIN.withFixedOffsetZone())));
+    }
+
+    record Earned(String id, @Personal(of = "id") @Nullable BigDecimal salary) {}
+
+    @Test
+    void a_personal_value_may_have_a_deserializer_of_the_application() {
+        var format = formatWith(new SimpleModule().addDeserializer(BigDecimal.class, reading(BigDecimal::new)));
+        var earned = new Earned("1", BigDecimal.TEN);
+
+        assertThat(Route.STORED.carry(format.encrypting(new Remembering()), earned))
+                .isEqualTo(earned);
+    }
+
+    record Met(ZonedDateTime at) {}
+
+    record Attached(
+            @JsonTypeInfo(use = Id.NAME) @JsonSubTypes(@JsonSubTypes.Type(Met.class))
+            Object attachment) {}
+
+    @Test
+    void a_component_that_names_its_types_keeps_their_zones() {
+        var attached = new Attached(new Met(BERLIN));
+
+        assertThat(Route.STORED.carry(FORMAT, attached)).isEqualTo(attached);
     }
 
     record Rated(String id, @Personal(of = "id") @Nullable Map<String, List<Double>> byFriend) {}
