@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
@@ -31,26 +32,38 @@ final class TimesAsText extends ValueDeserializerModifier {
             DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
         var type = bean.getBeanClass();
         var isTime = type.getPackageName().equals("java.time") && !NO_TIMES.contains(type);
-        return isTime ? new FromText(deserializer, type) : deserializer;
+        return isTime ? new FromText(deserializer, type, false) : deserializer;
     }
 
     private static final class FromText extends DelegatingDeserializer {
 
         private final Class<?> type;
 
-        FromText(ValueDeserializer<?> deserializer, Class<?> type) {
+        /** A pattern such as {@code yyyyMMdd} gives digits a meaning. */
+        private final boolean hasPattern;
+
+        FromText(ValueDeserializer<?> deserializer, Class<?> type, boolean hasPattern) {
             super(TypedDeserializer.of(deserializer, type));
             this.type = type;
+            this.hasPattern = hasPattern;
         }
 
         @Override
         protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> deserializer) {
-            return new FromText(deserializer, type);
+            return new FromText(deserializer, type, hasPattern);
+        }
+
+        @Override
+        public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
+            var contextual = (FromText) super.createContextual(context, property);
+            return findFormatOverrides(context, property, type).hasPattern()
+                    ? new FromText(contextual.getDelegatee(), type, true)
+                    : contextual;
         }
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) {
-            if (parser.currentToken() != JsonToken.VALUE_STRING || isNumber(parser.getString()))
+            if (parser.currentToken() != JsonToken.VALUE_STRING || (!hasPattern && isNumber(parser.getString())))
                 context.reportWrongTokenException(this, JsonToken.VALUE_STRING, "a time is a text");
             var withoutZone = withoutZone(parser.getString());
             return withoutZone == null ? super.deserialize(parser, context) : withoutZone;

@@ -25,6 +25,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -67,6 +68,17 @@ class AnnotatedValuesTest {
     void a_number_may_be_published_as_a_text() {
         assertThat(written(Route.MESSAGE, new Priced(new BigDecimal("1.10"), BigInteger.TWO)))
                 .endsWith("{\"price\":\"1.10\",\"count\":\"2\"}}");
+    }
+
+    record Dated(
+            @JsonFormat(pattern = "dd.MM.yyyy") LocalDate due,
+            @JsonFormat(pattern = "yyyyMMdd") List<LocalDate> holidays) {}
+
+    @Test
+    void a_date_whose_pattern_looks_like_a_number_reads_back() {
+        var dated = new Dated(LocalDate.of(2026, 12, 24), List.of(LocalDate.of(2026, 12, 25)));
+
+        assertThat(FORMAT.decodeData(FORMAT.encodeData(dated), Dated.class)).isEqualTo(dated);
     }
 
     record Price(BigDecimal price) {}
