@@ -9,6 +9,7 @@ import java.net.URL;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -83,6 +84,8 @@ record Difference(String path, String fault) {
             if (written instanceof URL || written instanceof JsonNode)
                 return written.toString().equals(read.toString()) ? null : here(OTHER_VALUE);
             if (written.equals(read)) return null;
+            // A Timestamp equals no Date, although the Date equals it.
+            if (read.getClass() == Date.class && read.equals(written)) return null;
             if (written instanceof Enum) return here(OTHER_VALUE);
             if (written instanceof Iterable<?> all && read instanceof List<?> other) return inOrder(all, other);
             var type = written.getClass();

@@ -16,6 +16,7 @@ import dev.tidings.Limits;
 import dev.tidings.spi.MessageFormat;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -25,6 +26,7 @@ import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -347,6 +349,16 @@ class ValuesTest {
                 .isEqualTo(new Grouped(List.of("a"), Set.of(), Map.of()));
         isRefused(route, new Grouped(List.of(), Set.of(), Map.of("a", Set.of())), ".extras.*", "Set", "List");
         isRefused(route, new Grouped(List.of(), Collections.singleton(null), Map.of()), ".days");
+    }
+
+    record Loaded(Date at) {}
+
+    @Test
+    @SuppressWarnings("JavaUtilDate") // JDBC returns such values
+    void a_date_in_a_state_may_be_a_timestamp() {
+        var stored = FORMAT.encodeData(new Loaded(Timestamp.from(Instant.ofEpochMilli(1_234))));
+
+        assertThat(FORMAT.decodeData(stored, Loaded.class).at().toInstant()).isEqualTo(Instant.ofEpochMilli(1_234));
     }
 
     record Routed(Map<Shape, ZonedDateTime> times) {}
