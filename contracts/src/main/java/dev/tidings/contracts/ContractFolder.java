@@ -163,7 +163,9 @@ public final class ContractFolder {
                     .toList();
             var never = fileOf(contract).resolveSibling(contract.version() + ".never");
             var refusals = new Trial(contract, new Wire(type, format), hasKey).refusals(now, samples, never);
-            if (!refusals.isEmpty()) problems.add(Report.unreadable(contract, refusals, folder.relativize(never)));
+            if (!refusals.isEmpty())
+                problems.add(Report.unreadable(
+                        contract, refusals, folder.relativize(samples(contract)), folder.relativize(never)));
         }
         return problems;
     }
@@ -201,8 +203,9 @@ public final class ContractFolder {
         var samples = samplesOf(now, type, format);
         if (samples.isEmpty() && files(samples(now)).isEmpty())
             throw new ContractException(
-                    List.of("The constructor of " + type.dataClass().getSimpleName()
-                            + " refuses the samples that Tidings generates. Write the data of one valid message to "
+                    List.of(type.dataClass().getSimpleName() + " refuses the samples that Tidings generates: "
+                            + refusalOf(text(Example.smallest(now.described())), now, type, format)
+                            + ". Write the data of one valid message to "
                             + samples(now).resolve("sample.json") + ", then accept again."));
         write(fileOf(now), ContractFiles.text(now.acknowledging(decisions)));
         samples.forEach((name, sample) -> write(samples(now).resolve(name), sample + "\n"));
@@ -228,7 +231,7 @@ public final class ContractFolder {
         var samples = new LinkedHashMap<String, String>();
         samples.put("full.json", text(Example.full(shape)));
         samples.put("smallest.json", text(Example.smallest(shape)));
-        samples.values().removeIf(sample -> !isReadable(sample, contract, type, format));
+        samples.values().removeIf(sample -> refusalOf(sample, contract, type, format) != null);
         var full = samples.get("full.json");
         var written = full == null || !Unrecorded.hasUnmodelled(shape) ? null : new Wire(type, format).rewritten(full);
         if (written != null) samples.put("written.json", written);
@@ -239,12 +242,14 @@ public final class ContractFolder {
         return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(sample);
     }
 
-    private static boolean isReadable(String sample, Contract contract, MessageType type, MessageFormat format) {
+    /** @return null if the record reads the sample */
+    private static @Nullable String refusalOf(
+            String sample, Contract contract, MessageType type, MessageFormat format) {
         try {
             Wire.read(sample, contract, type, format);
-            return true;
+            return null;
         } catch (InvalidMessageException e) {
-            return false; // the constructor is stricter than the schema: a person must write the sample
+            return String.valueOf(e.getMessage()); // the record is stricter than the schema
         }
     }
 

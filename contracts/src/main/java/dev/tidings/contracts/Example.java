@@ -55,6 +55,10 @@ final class Example {
             Map.entry("duration", "PT1M30S"),
             Map.entry("period", "P1M"));
 
+    /** Sample texts for the classes of the JDK that have no schema, by simple name. */
+    private static final Map<String, String> OPAQUE_TEXTS =
+            Map.of("ZoneId", "Europe/Berlin", "ZoneOffset", "+01:00", "OffsetTime", "03:04:05Z", "MonthDay", "--01-02");
+
     private final Described described;
     private final boolean isFull;
     private final boolean hasKey;
@@ -123,7 +127,10 @@ final class Example {
             }
             case Reference reference -> of(reference, JSON.createObjectNode());
             case Variants variants -> of(variants);
-            case Opaque opaque -> JSON.createObjectNode();
+            case Opaque(var type) ->
+                OPAQUE_TEXTS.containsKey(type)
+                        ? JSON.getNodeFactory().stringNode(OPAQUE_TEXTS.get(type))
+                        : JSON.createObjectNode();
         };
     }
 

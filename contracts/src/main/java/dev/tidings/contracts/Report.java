@@ -90,14 +90,14 @@ final class Report {
      * @param refusals the reasons, by the value that the message has
      * @param never the file in which a person lists values that no message has
      */
-    static String unreadable(Contract accepted, Map<String, String> refusals, Path never) {
+    static String unreadable(Contract accepted, Map<String, String> refusals, Path samples, Path never) {
         var findings = refusals.entrySet().stream()
                 .map(refusal -> refusal.getKey() + "\n    " + refusal.getValue())
                 .toList();
         return "Messages of " + accepted.type() + " " + accepted.version()
                 + " may still wait, and this record cannot read some of them.\n" + lines(findings)
                 + "→ Add an upcaster from " + accepted.version() + ", or complete it.\n"
-                + "→ If the record refuses only an invented value, add a sample with a real one.\n"
+                + "→ If the record refuses only an invented value, add a sample with a real one to " + samples + ".\n"
                 + "→ If no message has such a value, copy its line with $ to " + never + ".";
     }
 

@@ -30,8 +30,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
@@ -119,9 +121,32 @@ final class ShapeReader {
             case Choice choice -> choice;
             default -> {
                 if (Scalars.of(type.getRawClass()) == null) facts.addAll(unmodelled.inside(type));
-                yield new Text(type.getRawClass().getSimpleName().toLowerCase(Locale.ROOT));
+                yield isWrittenAsComponent(type)
+                        ? keyOf(componentOf(type), facts)
+                        : new Text(type.getRawClass().getSimpleName().toLowerCase(Locale.ROOT));
             }
         };
+    }
+
+    /** Leaves out keys that Jackson reads without Tidings, because accepted contracts name these by their class. */
+    private boolean isWrittenAsComponent(JavaType key) {
+        var components = key.getRawClass().getRecordComponents();
+        if (components == null || components.length != 1 || keyReaderOf(key, JsonMapper.shared()) != null) return false;
+        var reader = keyReaderOf(key, mapper);
+        return reader != null && reader.getClass().getName().startsWith("dev.tidings.json.");
+    }
+
+    private JavaType componentOf(JavaType key) {
+        var component = key.getRawClass().getRecordComponents()[0];
+        return mapper.getTypeFactory().resolveMemberType(component.getGenericType(), key.getBindings());
+    }
+
+    private static @Nullable KeyDeserializer keyReaderOf(JavaType key, JsonMapper mapper) {
+        try {
+            return mapper._deserializationContext().findKeyDeserializer(key, null);
+        } catch (JacksonException e) {
+            return null;
+        }
     }
 
     /** Returns false for a custom deserializer, because it may accept anything. */

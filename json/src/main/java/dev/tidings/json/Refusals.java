@@ -12,6 +12,7 @@ import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.exc.InputCoercionException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.InvalidFormatException;
@@ -72,6 +73,9 @@ final class Refusals {
                                 : " (" + refused.getCause().getClass().getSimpleName() + ")");
             case InvalidFormatException wrong ->
                 "is not a valid " + wrong.getTargetType().getSimpleName();
+            case InputCoercionException number
+            when number.getInputType() != null && number.getInputType().isNumeric() ->
+                "is out of the range of its type";
             default -> "is missing, or of another JSON type";
         };
     }
