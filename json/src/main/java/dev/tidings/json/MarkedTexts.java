@@ -69,6 +69,8 @@ final class MarkedTexts extends ValueSerializerModifier {
 
     private static final class Unescaping extends ValueInstantiator.Delegating {
 
+        private static final long serialVersionUID = 1;
+
         Unescaping(ValueInstantiator usual) {
             super(usual);
         }
