@@ -10,8 +10,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,10 +85,19 @@ public record Contract(
     /** @return null if another version of Tidings wrote the text and this one cannot read it */
     static @Nullable Contract announced(String text) {
         try {
-            return unsealed(text);
-        } catch (JacksonException | ClassCastException e) {
+            var contract = unsealed(text);
+            if (contract != null) contract.requireWhole();
+            return contract;
+        } catch (RuntimeException e) {
             return null;
         }
+    }
+
+    /** A matching checksum does not prove that this version of Tidings wrote the text. */
+    private void requireWhole() {
+        Stream.of(type, kind, exchange, routingKey, subject).forEach(Objects::requireNonNull);
+        Version.of(version);
+        described();
     }
 
     private String seal() {

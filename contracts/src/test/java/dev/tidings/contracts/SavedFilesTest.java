@@ -2,6 +2,7 @@ package dev.tidings.contracts;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -85,6 +87,21 @@ class SavedFilesTest {
         }
 
         assertThat(verdicts()).isEqualTo(clean);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"routingKey, r/utingKey", "1.0.0, one", "int64, int65"})
+    void a_damaged_contract_with_a_matching_checksum_is_refused_by_its_name(String good, String bad)
+            throws IOException {
+        edit(
+                CONTRACT,
+                text -> JsonMapper.shared()
+                        .readValue(text.replace(good, bad), Contract.class)
+                        .sealed());
+
+        assertThatExceptionOfType(ContractException.class)
+                .isThrownBy(() -> contracts.verify(FORMAT, Sent.class))
+                .withMessageContaining(CONTRACT + " was changed");
     }
 
     @Test
