@@ -111,7 +111,7 @@ public final class AttributeRules {
                 "the subject must be 1 to 255 characters without control characters or unpaired surrogates;"
                         + " null means no subject");
         require(
-                Correlation.isValidId(correlationId),
+                id.equals(correlationId) || Correlation.isValidId(correlationId),
                 type,
                 "the correlation id must be 1 to 255 visible ASCII characters");
         require(

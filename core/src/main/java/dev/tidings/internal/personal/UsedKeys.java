@@ -103,12 +103,8 @@ public final class UsedKeys {
             if (!decrypted.isEmpty()) HiddenTexts.hide(e, texts());
             throw e;
         } finally {
-            if (outer == null) {
-                OF_THREAD.remove();
-            } else {
-                OF_THREAD.set(outer);
-                decrypted.forEach(outer::decrypted);
-            }
+            OF_THREAD.set(outer); // also null, because the next set() would allocate after a remove()
+            if (outer != null) decrypted.forEach(outer::decrypted);
         }
     }
 
