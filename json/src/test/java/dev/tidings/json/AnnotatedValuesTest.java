@@ -12,8 +12,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
-import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tidings.EventType;
@@ -140,12 +138,12 @@ class AnnotatedValuesTest {
 
     @EventType(Route.TYPE)
     @JsonTypeName("met")
-    @JsonTypeInfo(use = Id.NAME, include = As.WRAPPER_OBJECT)
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
     record InObject(ZonedDateTime at) {}
 
     @EventType(Route.TYPE)
     @JsonTypeName("met")
-    @JsonTypeInfo(use = Id.NAME, include = As.WRAPPER_ARRAY)
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
     record InArray(ZonedDateTime at) {}
 
     @ParameterizedTest
@@ -268,7 +266,7 @@ class AnnotatedValuesTest {
     record Met(ZonedDateTime at) {}
 
     record Attached(
-            @JsonTypeInfo(use = Id.NAME) @JsonSubTypes(@JsonSubTypes.Type(Met.class))
+            @JsonTypeInfo(use = JsonTypeInfo.Id.NAME) @JsonSubTypes(@JsonSubTypes.Type(Met.class))
             Object attachment) {}
 
     @Test
