@@ -44,11 +44,15 @@ final class Statements {
     }
 
     Projection projection() {
-        return Projection.named(NAME)
+        var projection = Projection.named(NAME)
                 .shards(2)
-                .timeout(TIMEOUT)
                 .on(TransferAccepted.class, Statements::list)
                 .on(Obstacle.class, this::overcome);
+        try {
+            return projection.timeout(TIMEOUT);
+        } catch (NoSuchMethodError e) {
+            return projection; // the fault rolling-upgrade runs this class on a release without timeouts
+        }
     }
 
     private static void list(StoredEvent<? extends TransferAccepted> event, Transaction tx) throws SQLException {
