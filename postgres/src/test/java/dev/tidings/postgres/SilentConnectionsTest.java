@@ -13,6 +13,7 @@ import dev.tidings.UnavailableException;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,13 +28,18 @@ class SilentConnectionsTest {
     @RegisterExtension
     final World world = new World();
 
-    @AutoClose
     private final SilentLine line = new SilentLine(SharedDatabase.server().port());
 
     @AutoClose
     private final HikariDataSource pool = pool();
 
     SilentConnectionsTest() throws IOException {}
+
+    /** Runs before the world drops its schema, which would wait for a transaction that is left behind the line. */
+    @AfterEach
+    void endSilentSessions() throws IOException {
+        line.close();
+    }
 
     @Test
     void the_relay_goes_on_when_all_connections_go_silent_during_its_claim() {
