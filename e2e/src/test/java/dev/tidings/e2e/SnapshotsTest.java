@@ -152,7 +152,7 @@ class SnapshotsTest {
     @SuppressWarnings("NonApiType") // the declared type keeps the order
     record Ordered(LinkedHashSet<Integer> line, NavigableSet<Integer> bids, Set<Integer> any) {
         Ordered {
-            var highestFirst = new TreeSet<Integer>(Comparator.comparing(bid -> -bid));
+            var highestFirst = new TreeSet<Integer>(Comparator.comparingInt(bid -> -bid));
             highestFirst.addAll(bids);
             bids = highestFirst;
         }
