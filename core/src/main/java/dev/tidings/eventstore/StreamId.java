@@ -2,7 +2,6 @@ package dev.tidings.eventstore;
 
 import dev.tidings.AttributeRules;
 import dev.tidings.internal.text.KeyText;
-import java.util.regex.Pattern;
 
 /**
  * The name of a stream, which holds all events of one thing, such as an order.
@@ -12,10 +11,8 @@ import java.util.regex.Pattern;
  */
 public record StreamId(String type, String id) {
 
-    private static final Pattern TYPE = Pattern.compile("[a-z][a-z0-9-]{0,99}");
-
     public StreamId {
-        if (!TYPE.matcher(type).matches())
+        if (!isType(type))
             throw new IllegalArgumentException(
                     "The type of a stream is a lower-case word such as order, also with digits and hyphens.");
         if (!AttributeRules.isSubject(id))
@@ -32,6 +29,17 @@ public record StreamId(String type, String id) {
         var fault = KeyText.faultOf(id);
         if (fault != null) throw new IllegalArgumentException("The id of stream " + type + " is unfit: " + fault + ".");
         return new StreamId(type, id.toString());
+    }
+
+    /** Runs for each event that is read. A pattern would take a twentieth of a projection's time. */
+    private static boolean isType(String type) {
+        if (type.isEmpty() || type.length() > 100) return false;
+        for (int i = 0; i < type.length(); i++) {
+            char c = type.charAt(i);
+            boolean fits = (c >= 'a' && c <= 'z') || (i > 0 && (c == '-' || (c >= '0' && c <= '9')));
+            if (!fits) return false;
+        }
+        return true;
     }
 
     /** Returns type and id, such as {@code order/4711}. */

@@ -12,8 +12,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,30 +95,32 @@ final class EventPages {
         binding.on(statement);
         statement.setInt(limitParameter, limit);
         var events = new ArrayList<EventRecord>();
+        var names = new HashMap<String, String>();
         try (var rows = statement.executeQuery()) {
             while (rows.next()) {
                 var data = rows.getString(DATA);
                 if (data == null) return null;
-                events.add(event(rows, data));
+                events.add(event(rows, data, name -> names.computeIfAbsent(name, Function.identity())));
             }
         }
         return events;
     }
 
     static EventRecord event(ResultSet row) throws SQLException {
-        return event(row, row.getString(DATA));
+        return event(row, row.getString(DATA), UnaryOperator.identity());
     }
 
-    private static EventRecord event(ResultSet row, String data) throws SQLException {
+    /** @param shared gives one object for equal names. Another thread handles the page, and has less memory to fetch */
+    private static EventRecord event(ResultSet row, String data, UnaryOperator<String> shared) throws SQLException {
         int i = 0;
         var stream = new StreamId(row.getString(++i), row.getString(++i));
         long version = row.getLong(++i);
         long position = row.getLong(++i);
         var content = new EventContent(
                 row.getString(++i),
-                row.getString(++i),
-                row.getString(++i),
-                row.getString(++i),
+                shared.apply(row.getString(++i)),
+                shared.apply(row.getString(++i)),
+                shared.apply(row.getString(++i)),
                 row.getObject(++i, OffsetDateTime.class).toInstant(),
                 row.getString(++i),
                 row.getString(++i),
