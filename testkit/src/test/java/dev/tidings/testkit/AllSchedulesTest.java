@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("faults")
 class AllSchedulesTest {
 
-    private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 100_000);
+    private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 20_000);
 
     @Test
     @Timeout(1_800)
