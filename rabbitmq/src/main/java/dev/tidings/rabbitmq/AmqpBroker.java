@@ -34,6 +34,7 @@ final class AmqpBroker implements Broker {
     private static final Duration OPEN_CONFIRMS = Duration.ofSeconds(3);
 
     private final Conditions conditions = new Conditions();
+    private final ExistingParts existing;
     private final ConnectionSupervisor publishing;
     private final ConnectionSupervisor consuming;
     private final PublishingSide publishingSide;
@@ -41,10 +42,15 @@ final class AmqpBroker implements Broker {
     private volatile boolean closed;
 
     AmqpBroker(
-            Function<String, Connector> connectors, TopologyMode topology, Duration confirmTimeout, int maxInFlight) {
+            Function<String, Connector> connectors,
+            TopologyMode topology,
+            ExistingParts existing,
+            Duration confirmTimeout,
+            int maxInFlight) {
         var environment = Environment.system();
+        this.existing = existing;
         this.publishingSide = new PublishingSide(
-                new DeclaredTopology(topology, conditions),
+                new DeclaredTopology(topology, existing, conditions),
                 new PublishingSide.Limits(confirmTimeout, maxInFlight),
                 this::publishingStatus,
                 this::publishingEnded,
@@ -73,6 +79,7 @@ final class AmqpBroker implements Broker {
 
     @Override
     public CompletionStage<Void> declare(Topology topology) {
+        existing.report(topology);
         var declared = publishingSide.topology().add(topology).copy(); // callers must not share a timeout
         var unused = consumingSide.topology.add(topology); // the publishing side's answer is enough
         publishing.nudge();
@@ -162,7 +169,7 @@ final class AmqpBroker implements Broker {
                 Thread.ofPlatform().daemon().name("tidings-acks").factory());
 
         ConsumingSide(TopologyMode mode) {
-            this.topology = new DeclaredTopology(mode, conditions);
+            this.topology = new DeclaredTopology(mode, existing, conditions);
         }
 
         @Override
@@ -180,6 +187,7 @@ final class AmqpBroker implements Broker {
             for (var reader : readers) if (reader.hasLostChannel()) topology.forget(reader.queue()); // perhaps deleted
             topology.declareOn(connection);
             for (var reader : readers) {
+                if (!topology.mayConsume(reader.queue())) continue;
                 // The next pass declares the missing queue before it reads from it.
                 if (!reader.readOn(connection, topology.isOrdered(reader.queue()))) topology.forget(reader.queue());
             }
@@ -188,7 +196,8 @@ final class AmqpBroker implements Broker {
         @Override
         public long untilRetry(long now) {
             long wait = topology.untilRetry(now);
-            for (var reader : readers) wait = Math.min(wait, reader.untilRetry(now));
+            for (var reader : readers)
+                if (topology.mayConsume(reader.queue())) wait = Math.min(wait, reader.untilRetry(now));
             return wait;
         }
 

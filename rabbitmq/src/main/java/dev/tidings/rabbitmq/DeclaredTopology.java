@@ -34,12 +34,18 @@ final class DeclaredTopology {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private final TopologyMode mode;
+    private final ExistingParts existing;
     private final Conditions conditions;
     private final Map<Topology, CompletableFuture<Void>> requests = new LinkedHashMap<>(); // guarded by this
     private final Map<TopologyPart, Place> places = new LinkedHashMap<>(); // guarded by this
 
     DeclaredTopology(TopologyMode mode, Conditions conditions) {
+        this(mode, ExistingParts.NONE, conditions);
+    }
+
+    DeclaredTopology(TopologyMode mode, ExistingParts existing, Conditions conditions) {
         this.mode = mode;
+        this.existing = existing;
         this.conditions = conditions;
     }
 
@@ -54,14 +60,21 @@ final class DeclaredTopology {
         var known = requests.get(topology);
         if (known != null && !known.isDone()) return known;
         // Somebody may have deleted a known part, so a new request declares it again.
-        for (var part : TopologyPart.of(topology)) places.put(part, new Place());
+        for (var part : existing.of(topology)) places.put(part, new Place());
         var asked = new CompletableFuture<Void>();
         requests.put(topology, asked);
         return asked;
     }
 
     synchronized boolean isOrdered(String queue) {
-        return places.containsKey(new TopologyPart.Queue(queue, true));
+        return places.containsKey(new TopologyPart.Queue(queue, true))
+                || places.containsKey(new ExistingParts.Queue(queue, true));
+    }
+
+    /** Returns false for an existing queue that must keep an order, until the broker has shown that it does. */
+    synchronized boolean mayConsume(String queue) {
+        var place = places.get(new ExistingParts.Queue(queue, true));
+        return place == null || place.inPlace;
     }
 
     /** Marks all parts as missing, because the connection is lost and the broker may have lost them. */
@@ -80,6 +93,10 @@ final class DeclaredTopology {
                 case TopologyPart.Exchange(var name) -> exchanges.contains(name);
                 case TopologyPart.Queue(var name, var ordered) -> name.equals(queue);
                 case TopologyPart.Bound(var binding) -> binding.queue().equals(queue);
+                case ExistingParts.Exchange(var name) -> exchanges.contains(name);
+                case ExistingParts.Queue(var name, var ordered) -> name.equals(queue);
+                case ExistingParts.WildcardBinding(var binding) ->
+                    binding.queue().equals(queue);
             };
             if (needed) place.inPlace = false;
         });
@@ -101,8 +118,8 @@ final class DeclaredTopology {
             inPlace(part);
         } catch (IOException | ShutdownSignalException e) {
             var refusal = Refusal.of(e);
-            if (refusal != null && mode == TopologyMode.VERIFY && refusal.code() == AMQP.ACCESS_REFUSED)
-                unchecked(part, refusal);
+            boolean onlyVerified = mode == TopologyMode.VERIFY || part.isOnlyVerified();
+            if (refusal != null && onlyVerified && refusal.code() == AMQP.ACCESS_REFUSED) unchecked(part, refusal);
             else if (refusal != null) refused(part, refusal, e);
             if (refusal == null || !connection.isOpen()) throw e;
         }
@@ -176,7 +193,7 @@ final class DeclaredTopology {
     /** Completes each request whose parts all exist or were refused. */
     synchronized void tell() {
         requests.forEach((topology, asked) -> {
-            var parts = TopologyPart.of(topology).stream().map(places::get).toList();
+            var parts = existing.of(topology).stream().map(places::get).toList();
             if (asked.isDone() || !parts.stream().allMatch(place -> place.inPlace || place.refused != null)) return;
             var refused = parts.stream()
                     .map(place -> place.refused)

@@ -1,9 +1,14 @@
 package dev.tidings.rabbitmq;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tidings.ConfigurationException;
 import dev.tidings.spi.Broker;
 import java.net.URI;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +44,8 @@ public final class RabbitBroker {
         private final RabbitAddress address;
         private String connectionName = "tidings";
         private TopologyMode topology = TopologyMode.DECLARE;
+        private final Set<String> existingQueues = new LinkedHashSet<>();
+        private final Set<String> existingExchanges = new LinkedHashSet<>();
         private Duration confirmTimeout = Duration.ofSeconds(5);
         private int maxInFlight = 256;
         private @Nullable SSLContext sslContext;
@@ -51,6 +58,43 @@ public final class RabbitBroker {
         public Builder topology(TopologyMode topology) {
             this.topology = topology;
             return this;
+        }
+
+        /**
+         * Adds queues that Tidings uses as they are, with any type and arguments. It never creates them: a missing one
+         * is a {@linkplain Broker#conditions() condition} until its owner declares it. Name {@code <queue>.dlq} too, if
+         * it exists.
+         *
+         * <p>The queue's own settings decide whether the broker can lose a message. An ordered subscription needs a
+         * queue with a single active consumer; otherwise the start fails.
+         *
+         * @throws ConfigurationException if a name is empty or has more than 255 bytes
+         */
+        public Builder existingQueues(String... names) {
+            existingQueues.addAll(valid("queue", names));
+            return this;
+        }
+
+        /**
+         * Adds exchanges that Tidings uses as they are, with any type and arguments. It never creates them: a missing
+         * one is a {@linkplain Broker#conditions() condition} until its owner declares it.
+         *
+         * <p>Tidings binds its own queues to them. It adds no binding between an existing exchange and an
+         * {@linkplain #existingQueues existing queue}.
+         *
+         * @throws ConfigurationException if a name is empty or has more than 255 bytes
+         */
+        public Builder existingExchanges(String... names) {
+            existingExchanges.addAll(valid("exchange", names));
+            return this;
+        }
+
+        private static List<String> valid(String kind, String... names) {
+            for (var name : names)
+                if (name.isEmpty() || name.getBytes(UTF_8).length > 255)
+                    throw new ConfigurationException(
+                            "The name of an existing " + kind + " must have 1 to 255 bytes, unlike '" + name + "'.");
+            return List.of(names);
         }
 
         /**
@@ -98,6 +142,7 @@ public final class RabbitBroker {
             return new AmqpBroker(
                     purpose -> new Connector(address, connectionName + " " + purpose, sslContext),
                     topology,
+                    new ExistingParts(existingQueues, existingExchanges),
                     confirmTimeout,
                     maxInFlight);
         }

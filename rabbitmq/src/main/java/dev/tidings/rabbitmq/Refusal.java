@@ -37,6 +37,8 @@ record Refusal(int code, String reason) {
             if (each instanceof ChannelContinuationTimeoutException)
                 return new Refusal(NO_ANSWER, "the broker did not answer in time");
             if (each instanceof NoChannelException) return new Refusal(NO_ANSWER, String.valueOf(each.getMessage()));
+            if (each instanceof DeclarationProbe.UnfitException)
+                return new Refusal(AMQP.PRECONDITION_FAILED, String.valueOf(each.getMessage()));
             if (!(each instanceof ShutdownSignalException signal)) continue;
             if (signal.getReason() instanceof AMQP.Channel.Close close)
                 return new Refusal(close.getReplyCode(), Reason.of(signal));

@@ -10,7 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /** One part of the topology. The broker may accept one part and refuse another. */
-sealed interface TopologyPart {
+sealed interface TopologyPart
+        permits TopologyPart.Exchange,
+                TopologyPart.Queue,
+                TopologyPart.Bound,
+                ExistingParts.Exchange,
+                ExistingParts.Queue,
+                ExistingParts.WildcardBinding {
 
     /**
      * Quorum queues survive the loss of a node. The delivery limit is so high that the broker never drops a message, as
@@ -40,6 +46,11 @@ sealed interface TopologyPart {
     /** Checks that the part exists, as far as AMQP allows. */
     void verify(Channel channel) throws IOException;
 
+    /** Returns whether {@link #declare} does no more than {@link #verify}. */
+    default boolean isOnlyVerified() {
+        return false;
+    }
+
     /** Returns the name of the part in a condition. */
     String about();
 
@@ -56,9 +67,20 @@ sealed interface TopologyPart {
                         ? "Declare it, because topology is set to verify: " + declaration()
                         : "Tidings declares it as soon as the missing part exists";
             case AMQP.RESOURCE_LOCKED -> "Close the other connection, which uses the queue exclusively";
-            case AMQP.PRECONDITION_FAILED -> "Drain and delete the old one. Tidings declares it as " + declaration();
+            case AMQP.PRECONDITION_FAILED -> conflictRemedy();
             default -> "Tidings tries again; see the broker's log";
         };
+    }
+
+    /** Returns the remedy if the part exists with other settings. */
+    default String conflictRemedy() {
+        return "Tidings declares it as " + declaration();
+    }
+
+    private static String useAsItIs(String property, String method, TopologyPart part) {
+        return "To use it as it is, add its name to tidings.broker." + property + ", in plain Java to"
+                + " RabbitBroker.builder(…)." + method + "(…). Or choose another name: Tidings declares it as "
+                + part.declaration();
     }
 
     /** Returns Tidings' declaration, for people. */
@@ -87,6 +109,11 @@ sealed interface TopologyPart {
         }
 
         @Override
+        public String conflictRemedy() {
+            return useAsItIs("existing-exchanges", "existingExchanges", this);
+        }
+
+        @Override
         public String declaration() {
             return "a durable topic exchange without arguments";
         }
@@ -112,6 +139,11 @@ sealed interface TopologyPart {
         @Override
         public String rights() {
             return "configure permission on the queue";
+        }
+
+        @Override
+        public String conflictRemedy() {
+            return useAsItIs("existing-queues", "existingQueues", this);
         }
 
         @Override

@@ -28,7 +28,8 @@ class AmqpBrokerTest {
         var nowhere = RabbitAddress.parse("amqp://127.0.0.1:1");
         Function<String, Connector> connectors = purpose ->
                 new Connector(purpose.equals("consuming") ? nowhere : RabbitAddress.of(address), purpose, null);
-        try (var broker = new AmqpBroker(connectors, TopologyMode.DECLARE, Duration.ofMinutes(5), 8)) {
+        try (var broker =
+                new AmqpBroker(connectors, TopologyMode.DECLARE, ExistingParts.NONE, Duration.ofMinutes(5), 8)) {
             broker.consume(names.queue(), 65_535, delivery -> {});
             assertThat(broker.status()).isInstanceOf(BrokerStatus.Stopped.class);
             assertThat(broker.takesMessages()).isFalse();

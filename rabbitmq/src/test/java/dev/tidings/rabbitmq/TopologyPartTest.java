@@ -16,6 +16,8 @@ class TopologyPartTest {
     @CsvSource({
         "exchange e, 403, DECLARE, configure permission on the exchange",
         "exchange e, 404, VERIFY, a durable topic exchange",
+        "exchange e, 406, DECLARE, add its name to tidings.broker.existing-exchanges",
+        "queue q, 406, DECLARE, add its name to tidings.broker.existing-queues",
         "queue q, 403, DECLARE, configure permission on the queue",
         "queue q, 405, DECLARE, Close the other connection",
         "queue q, 406, DECLARE, x-single-active-consumer=true",

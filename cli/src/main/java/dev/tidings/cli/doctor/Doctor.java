@@ -37,12 +37,14 @@ final class Doctor {
      * The options of the operator.
      *
      * @param schemas the schemas to check; empty for all
+     * @param existingQueues queues whose arguments may differ from those of Tidings
      * @param services health endpoints
      * @param management RabbitMQ's management plug-in; null to skip its checks
      */
     record Request(
             List<String> schemas,
             List<String> queues,
+            Set<String> existingQueues,
             List<HttpEndpoint> services,
             @Nullable HttpEndpoint management,
             Duration maxAge) {
@@ -50,6 +52,7 @@ final class Doctor {
         Request {
             schemas = List.copyOf(schemas);
             queues = List.copyOf(queues);
+            existingQueues = Set.copyOf(existingQueues);
             services = List.copyOf(services);
         }
     }
@@ -156,7 +159,7 @@ final class Doctor {
         examination.run(new BrokerVersion(connection));
         var probe = new QueueProbe(connection);
         for (var queue : queues.values()) {
-            examination.run(new QueueTopology(probe, queue));
+            examination.run(new QueueTopology(probe, queue, request.existingQueues()));
             if (!paused.contains(queue.name())) examination.run(new QueueConsumers(probe, queue));
             examination.run(new DeadLetters(probe, queue));
         }

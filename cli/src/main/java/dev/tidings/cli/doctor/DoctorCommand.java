@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,6 +58,12 @@ public final class DoctorCommand implements Callable<Integer> {
             description = "Queue to check, with its .dlq. Repeatable. Queues that the inboxes in the database know are"
                     + " always checked.")
     private List<String> queues = new ArrayList<>();
+
+    @Option(
+            names = "--existing-queue",
+            paramLabel = "NAME",
+            description = "Queue that its service uses as it is, so its type and arguments may differ. Repeatable.")
+    private List<String> existingQueues = new ArrayList<>();
 
     @Option(
             names = "--max-age",
@@ -112,7 +119,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var plugin = management == null
                 ? null
                 : http(management, "--management must be http(s)://host:port, without credentials.");
-        return new Doctor.Request(schemas, queues, healthEndpoints(), plugin, maxAge);
+        return new Doctor.Request(schemas, queues, Set.copyOf(existingQueues), healthEndpoints(), plugin, maxAge);
     }
 
     private void requireSense() {

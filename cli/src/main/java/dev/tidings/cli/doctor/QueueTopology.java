@@ -5,6 +5,7 @@ import dev.tidings.cli.doctor.QueueProbe.Answer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
 /** Check that a queue and its dead letter queue exist, with the arguments that Tidings uses. */
@@ -12,8 +13,11 @@ final class QueueTopology implements Check {
 
     private final QueueProbe probe;
     private final WatchedQueue queue;
+    private final Set<String> existing;
 
-    QueueTopology(QueueProbe probe, WatchedQueue queue) {
+    /** @param existing queues that the services use as they are */
+    QueueTopology(QueueProbe probe, WatchedQueue queue, Set<String> existing) {
+        this.existing = existing;
         this.probe = probe;
         this.queue = queue;
     }
@@ -27,7 +31,7 @@ final class QueueTopology implements Check {
     public List<Finding> look() throws IOException, TimeoutException {
         var found = new ArrayList<Finding>();
         for (var name : List.of(queue.name(), queue.deadLetters()))
-            switch (probe.declareAgain(name)) {
+            switch (existing.contains(name) ? probe.ask(name) : probe.declareAgain(name)) {
                 case Answer.There there -> {}
                 case Answer.NotThere missing -> found.add(missing(name, missing.text()));
                 case Answer.Refused refused -> found.add(refused(name, refused));
@@ -36,7 +40,9 @@ final class QueueTopology implements Check {
     }
 
     private Finding missing(String name, String text) {
-        var start = "Start the service that subscribes: it declares its queues. ";
+        var start = existing.contains(name)
+                ? "Start the application that declares it: Tidings does not create an existing queue. "
+                : "Start the service that subscribes: it declares its queues. ";
         return queue.isGiven()
                 ? Finding.error(
                         "queue-missing", "queue " + name, "does not exist: " + text, start + "Or correct the name.")
@@ -54,7 +60,8 @@ final class QueueTopology implements Check {
                         "queue-differs",
                         "queue " + name,
                         "has other arguments than Tidings needs: " + refused.text(),
-                        "Stop its services, drain and delete the queue, then start the services: they declare it.")
+                        "If its service uses it as it is (tidings.broker.existing-queues), add --existing-queue " + name
+                                + ". Otherwise set that property, or give the subscription a new queue.")
                 : Finding.warning(
                         "queue-refused",
                         "queue " + name,

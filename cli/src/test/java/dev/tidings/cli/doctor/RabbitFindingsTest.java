@@ -32,6 +32,12 @@ class RabbitFindingsTest {
                 .hasSize(2)
                 .allMatch(found -> found.contains("inequivalent arg 'x-queue-type' for queue 'classic.queue"));
         assertThat(outcome.exitCode()).isEqualTo(3);
+        assertThat(operator()
+                        .doctor("--queue", "classic.queue", "--existing-queue", "classic.queue")
+                        .findings("queue-differs"))
+                .singleElement()
+                .asString()
+                .contains("for queue 'classic.queue.dlq'");
     }
 
     @Test
