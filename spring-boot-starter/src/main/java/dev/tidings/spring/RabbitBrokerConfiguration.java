@@ -18,6 +18,8 @@ class RabbitBrokerConfiguration {
         return RabbitBroker.builder(settings.requiredAddress())
                 .connectionName(environment.getProperty("spring.application.name", "tidings"))
                 .topology(settings.topology())
+                .existingQueues(settings.existingQueues().toArray(String[]::new))
+                .existingExchanges(settings.existingExchanges().toArray(String[]::new))
                 .confirmTimeout(settings.confirmTimeout())
                 .maxInFlight(settings.maxInFlight())
                 .build();

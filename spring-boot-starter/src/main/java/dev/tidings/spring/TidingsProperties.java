@@ -65,12 +65,16 @@ record TidingsProperties(
      *     Separate the nodes of a cluster with commas.
      * @param topology Whether Tidings declares exchanges, queues and bindings ('declare'), only checks them ('verify')
      *     or does neither ('off').
+     * @param existingQueues Queues that Tidings uses as they are, and never creates.
+     * @param existingExchanges Exchanges that Tidings uses as they are, and never creates.
      * @param confirmTimeout Time that a publish waits for the broker's confirm.
      * @param maxInFlight Maximum number of publishes that wait for a confirm. Further ones block.
      */
     record Broker(
             @Nullable String uri,
             @DefaultValue("declare") TopologyMode topology,
+            @DefaultValue List<String> existingQueues,
+            @DefaultValue List<String> existingExchanges,
             @DefaultValue("5s") Duration confirmTimeout,
             @DefaultValue("256") int maxInFlight) {
 
