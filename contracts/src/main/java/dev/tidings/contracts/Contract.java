@@ -98,6 +98,7 @@ public record Contract(
         Stream.of(type, kind, exchange, routingKey, subject).forEach(Objects::requireNonNull);
         Version.of(version);
         described();
+        KeyOrder.requireRestorable(data);
     }
 
     private String seal() {

@@ -45,6 +45,20 @@ final class KeyOrder {
         }
     }
 
+    /** @throws IllegalArgumentException unless {@code required} lists members of its structure, in their order */
+    static void requireRestorable(JsonNode data) {
+        for (var structure : data.path(SchemaJson.DEFINITIONS)) {
+            var members = structure.path(PROPERTIES).propertyNames();
+            var required = structure
+                    .path("required")
+                    .valueStream()
+                    .map(JsonNode::stringValue)
+                    .toList();
+            if (!members.stream().filter(required::contains).toList().equals(required))
+                throw new IllegalArgumentException("required does not fit the members");
+        }
+    }
+
     /**
      * @param file is changed
      * @return null if no order fits the checksum

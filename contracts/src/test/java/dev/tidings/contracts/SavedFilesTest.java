@@ -90,7 +90,7 @@ class SavedFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"routingKey, r/utingKey", "1.0.0, one", "int64, int65"})
+    @CsvSource({"routingKey, r/utingKey", "1.0.0, one", "int64, int65", "'\"grams\" :', '\"gramz\" :'"})
     void a_damaged_contract_with_a_matching_checksum_is_refused_by_its_name(String good, String bad)
             throws IOException {
         edit(
