@@ -5,6 +5,8 @@ import dev.tidings.Message;
 import dev.tidings.Upcaster;
 import java.sql.Connection;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** A format that writes messages to bytes and reads them back. Thread-safe. */
@@ -17,6 +19,30 @@ public interface MessageFormat {
      * @throws ConfigurationException if the class of the data cannot be written
      */
     Encoded encode(Message<?> message);
+
+    /**
+     * Writes the body of a message in {@linkplain dev.tidings.BinaryMode binary mode}: its data alone. Tidings adds the
+     * attributes as headers, and {@link #decode} must read them there. Otherwise as {@link #encode}.
+     *
+     * @throws ConfigurationException if this format does not support binary mode
+     */
+    default Encoded encodeBinary(Message<?> message) {
+        throw new ConfigurationException(
+                getClass().getName() + " does not support binary mode. Remove @BinaryMode from "
+                        + message.data().getClass().getName() + ", or use another format.");
+    }
+
+    /**
+     * Returns the texts and whole numbers in a body, by their {@linkplain dev.tidings.Place#field paths}. A path without
+     * such a value is absent. An empty body has no fields.
+     *
+     * @throws InvalidMessageException if the body cannot be read
+     * @throws ConfigurationException if this format does not support bare messages
+     */
+    default Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
+        throw new ConfigurationException(getClass().getName() + " does not read bare messages. Remove typeFrom(…) from"
+                + " the subscription " + incoming.queue() + ", or use another format.");
+    }
 
     /**
      * Reads a message of one of these types. Checks the depth; the caller has checked the size.

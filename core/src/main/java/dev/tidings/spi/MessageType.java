@@ -4,6 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Subject;
 import java.lang.reflect.Method;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public final class MessageType {
     private final URI dataschema;
     private final boolean mustRoute;
     private final @Nullable Method subjectAccessor;
+    private final @Nullable Map<String, String> binaryHeaders;
 
     /** @param subjectAccessor reads the component with {@link Subject}; null if there is none */
     MessageType(
@@ -40,6 +42,7 @@ public final class MessageType {
         this.dataschema = dataschema;
         this.mustRoute = mustRoute;
         this.subjectAccessor = subjectAccessor;
+        this.binaryHeaders = DeclaredHeaders.of(dataClass);
     }
 
     /** The kinds of messages. */
@@ -106,6 +109,16 @@ public final class MessageType {
     /** Returns whether each message needs a queue: commands, replies, and events that require a subscriber. */
     public boolean mustRoute() {
         return mustRoute;
+    }
+
+    /** Returns whether messages go out in {@linkplain dev.tidings.BinaryMode binary mode}. */
+    public boolean isBinary() {
+        return binaryHeaders != null;
+    }
+
+    /** Returns the headers that {@link dev.tidings.BinaryMode} declares, by name. */
+    public Map<String, String> headers() {
+        return binaryHeaders == null ? Map.of() : binaryHeaders;
     }
 
     /** Returns the subject of a message with this data, or null if its type has none. */

@@ -14,6 +14,8 @@ import dev.tidings.spi.PersonalCipher;
 import dev.tidings.spi.UnknownTypeException;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -83,9 +85,31 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public Encoded encode(Message<?> message) {
-        var body = writer.write(message);
+        return new Encoded(STRUCTURED + "; charset=UTF-8", written(message, Form.STRUCTURED));
+    }
+
+    @Override
+    public Encoded encodeBinary(Message<?> message) {
+        return new Encoded("application/json", written(message, Form.BINARY));
+    }
+
+    private byte[] written(Message<?> message, Form form) {
+        var body = writer.write(message, form);
         if (message.data() instanceof Record data) readBack.requireMessage(message.type(), data, binding.encrypts());
-        return new Encoded(STRUCTURED + "; charset=UTF-8", body);
+        return body;
+    }
+
+    @Override
+    public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
+        if (incoming.body().length == 0) return Map.of();
+        requireReadable(incoming);
+        try (var parser = parser(Utf8.of(incoming))) {
+            try {
+                return Fields.in(parser, paths);
+            } catch (JacksonException e) {
+                throw Refusals.unreadable(e, parser, limits);
+            }
+        }
     }
 
     @Override

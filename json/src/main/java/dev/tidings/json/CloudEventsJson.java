@@ -13,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
  * <p><b>Writes</b> structured mode, {@code application/cloudevents+json; charset=UTF-8}: the attributes, then the
  * record as {@code data}. Dates and times are ISO 8601 strings, enum constants their names. A null component is written
  * as null. The zone of a {@code ZonedDateTime} is in the member {@code tidings:zones} of the data. A message is not
- * written if it exceeds the limits for reading, or if its data would not be read back equal.
+ * written if it exceeds the limits for reading, or if its data would not be read back equal. A type with
+ * {@link dev.tidings.BinaryMode} is written as {@code application/json}: the record alone.
  *
  * <p><b>Reads</b> three forms:
  *

@@ -94,6 +94,9 @@ final class Envelope {
     }
 
     private Header plain() {
+        if (!attributes.has("type"))
+            throw invalid("the attribute type is missing. If the body is bare JSON, tell the subscription where its"
+                    + " type is, with typeFrom(…) or the property type-from");
         var inBody = attributes.text("id");
         var given = inBody != null ? inBody : incoming.properties().messageId();
         if (given == null) throw invalid("the id is missing in the body and in the AMQP message-id");

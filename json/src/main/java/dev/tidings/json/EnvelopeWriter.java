@@ -16,7 +16,7 @@ import tools.jackson.core.util.ByteArrayBuilder;
 import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.core.util.RecyclerPool;
 
-/** Writer for structured mode. The type comes before the data, so that a reader needs only one pass. */
+/** Writer for bodies. In structured mode the type comes before the data, so that a reader needs only one pass. */
 final class EnvelopeWriter {
 
     private final RecyclerPool<BufferRecycler> buffers = JsonRecyclerPools.defaultPool();
@@ -31,11 +31,11 @@ final class EnvelopeWriter {
         this.limits = limits;
     }
 
-    byte[] write(Message<?> message) {
+    byte[] write(Message<?> message, Form form) {
         var buffer = buffers.acquireAndLinkPooled();
         var bytes = new ByteArrayBuilder(buffer);
         try {
-            write(message, bytes);
+            write(message, form, bytes);
             if (bytes.size() > limits.maxBytes())
                 throw new IllegalArgumentException(message.type() + ": the body would have " + bytes.size()
                         + " bytes; the limit is " + limits.maxBytes());
@@ -46,8 +46,12 @@ final class EnvelopeWriter {
         }
     }
 
-    private void write(Message<?> message, OutputStream bytes) {
+    private void write(Message<?> message, Form form, OutputStream bytes) {
         try (var json = factory.createGenerator(ObjectWriteContext.empty(), bytes)) {
+            if (form == Form.BINARY) {
+                binding.write(json, message.data());
+                return;
+            }
             json.writeStartObject();
             writeAttributes(json, message);
             json.writeName("data");

@@ -71,7 +71,7 @@ final class PostgresOutbox implements Outbox {
         statement.setString(++i, properties.appId());
         statement.setString(++i, properties.type());
         setTime(statement, ++i, Objects.requireNonNull(properties.timestamp(), "timestamp"));
-        statement.setString(++i, properties.contentType());
+        statement.setString(++i, OutboxHeaders.withContentType(properties));
         statement.setString(++i, properties.correlationId());
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACEPARENT));
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACESTATE));

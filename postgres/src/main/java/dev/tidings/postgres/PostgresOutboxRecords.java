@@ -153,7 +153,10 @@ final class PostgresOutboxRecords implements OutboxRecords {
                 row.getObject("time", OffsetDateTime.class).toInstant(),
                 trace(row.getString("traceparent"), row.getString("tracestate")));
         var message = new OutgoingMessage(
-                row.getString("exchange"), row.getString("routing_key"), properties, row.getBytes("body"));
+                row.getString("exchange"),
+                row.getString("routing_key"),
+                OutboxHeaders.unpacked(properties),
+                row.getBytes("body"));
         long behind = row.getLong("behind");
         return new OutboxRecord(
                 row.getInt("lane"),

@@ -68,7 +68,7 @@ final class PostgresSchedule implements Schedule {
             statement.setString(++i, message.routingKey());
             statement.setString(++i, properties.type());
             PostgresOutbox.setTime(statement, ++i, requireNonNull(properties.timestamp(), "timestamp"));
-            statement.setString(++i, properties.contentType());
+            statement.setString(++i, OutboxHeaders.withContentType(properties));
             statement.setString(++i, properties.correlationId());
             statement.setString(++i, properties.text(Correlation.TRACEPARENT));
             statement.setString(++i, properties.text(Correlation.TRACESTATE));

@@ -125,6 +125,16 @@ public final class KeyedFormat implements MessageFormat {
     }
 
     @Override
+    public Encoded encodeBinary(Message<?> message) {
+        return toWrite(message.data().getClass()).encodeBinary(message);
+    }
+
+    @Override
+    public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
+        return format.fields(incoming, paths);
+    }
+
+    @Override
     public String encodeData(Record data) {
         return toWrite(data.getClass()).encodeData(data);
     }

@@ -97,7 +97,7 @@ final class MessageFactory {
     }
 
     private OutgoingMessage outgoing(Message<? extends Record> message, MessageType type, MessageFormat writing) {
-        var encoded = writing.encode(message);
+        var encoded = type.isBinary() ? writing.encodeBinary(message) : writing.encode(message);
         var properties = new MessageProperties(
                 encoded.contentType(),
                 null,
@@ -107,7 +107,7 @@ final class MessageFactory {
                 message.type(),
                 source.toString(),
                 message.time(),
-                traceHeaders(message));
+                type.isBinary() ? BinaryHeaders.of(message, type, traceHeaders(message)) : traceHeaders(message));
         return new OutgoingMessage(type.exchange(), routingKey(message, type), properties, encoded.body());
     }
 

@@ -32,7 +32,7 @@ public final class RetryingSink {
         for (int tries = 1; message.open(); tries++) {
             try {
                 sink.store(message, failure);
-                if (listeners.isActive()) listeners.stored(message.incoming(), failure);
+                if (listeners.isActive()) listeners.stored(message.withAttributes(), failure);
                 return;
             } catch (Throwable e) {
                 log.error("cannot store {} yet; trying again: {}", message, LogText.of(e));

@@ -19,6 +19,9 @@ public abstract sealed class InboundMessage {
     private @Nullable Content content;
     private boolean isHandedOut;
 
+    /** Null unless the message is bare. It is made once, because its id may be random. */
+    private @Nullable IncomingMessage translated;
+
     private InboundMessage(MessageReader reader) {
         this.reader = reader;
     }
@@ -67,11 +70,27 @@ public abstract sealed class InboundMessage {
     /** Sets whether {@link #giveBack()} leaves the delivery to the thread that postpones it. */
     public void reserve(boolean isReserved) {}
 
+    /** Returns the message in bytes. A bare one has the attributes that its subscription has found. */
+    public final IncomingMessage withAttributes() {
+        return translated == null ? incoming() : translated;
+    }
+
+    final boolean isBare() {
+        return translated != null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a CloudEvent comes back as it is
+    final void translateWith(BareMessages bare) {
+        if (translated != null) return;
+        var cloudEvent = bare.asCloudEvent(incoming(), claim());
+        if (cloudEvent != incoming()) translated = cloudEvent;
+    }
+
     /** Returns the message as far as it can be read, for its attributes. Decodes it if nobody has. */
     public final Content content() {
         var known = content;
         if (known == null) {
-            known = reader.read(incoming(), claim());
+            known = reader.read(this);
             content = known;
         }
         return known;
@@ -95,15 +114,16 @@ public abstract sealed class InboundMessage {
      * @param transaction gives the connection for the keys; null to take one from the pool
      */
     public final Message<?> forHandler(Content read, @Nullable Supplier<Connection> transaction) {
-        return read.isPersonal() ? reader.readAgain(incoming(), transaction) : requireNonNull(read.message());
+        return read.isPersonal() ? reader.readAgain(withAttributes(), transaction) : requireNonNull(read.message());
     }
 
     /** Returns the message as the store keeps it. */
     public final UnhandledMessage unhandled(boolean blocking) {
         var message = content().message();
-        return message == null
-                ? UnhandledMessage.unreadable(incoming())
-                : UnhandledMessage.of(incoming(), message, blocking);
+        if (message != null) return UnhandledMessage.of(incoming(), message, blocking);
+        if (translated == null) return UnhandledMessage.unreadable(incoming());
+        var known = translated.properties();
+        return new UnhandledMessage(incoming(), null, known.type(), null, known.correlationId(), false);
     }
 
     /**
@@ -120,7 +140,7 @@ public abstract sealed class InboundMessage {
             var key = kept.key();
             return describe(kept.type(), key == null ? null : key.id(), kept.correlationId());
         }
-        var properties = incoming().properties();
+        var properties = withAttributes().properties();
         return describe(properties.type(), properties.messageId(), properties.correlationId());
     }
 

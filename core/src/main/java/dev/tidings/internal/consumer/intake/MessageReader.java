@@ -25,25 +25,30 @@ public final class MessageReader {
     private final MessageFormat format;
     private final MessageTypes types;
     private final Limits limits;
+    private final @Nullable BareMessages bare;
 
     /** @param types that have a handler */
     public MessageReader(MessageFormat format, MessageTypes types, Limits limits) {
+        this(format, types, limits, null);
+    }
+
+    /** @param bare null if the queue has no bare messages */
+    public MessageReader(MessageFormat format, MessageTypes types, Limits limits, @Nullable BareMessages bare) {
+        this.bare = bare;
         this.format = format;
         this.types = types;
         this.limits = limits;
     }
 
-    /**
-     * Decodes a message. A failure, even an {@link Error}, is part of the result.
-     *
-     * @param claim null for a message from the broker
-     */
+    /** Decodes a message. A failure, even an {@link Error}, is part of the result. */
     @SuppressWarnings("CatchingUnchecked") // an Error is a failure of this message only
-    Content read(IncomingMessage incoming, @Nullable Claimed claim) {
+    Content read(InboundMessage inbound) {
         try {
-            requireSize(incoming.body().length);
-            var content = decode(incoming);
-            if (claim != null && content.message() != null) requireSame(claim, content.message());
+            var claim = inbound.claim();
+            requireSize(inbound.incoming().body().length);
+            if (bare != null) inbound.translateWith(bare);
+            var content = decode(inbound.withAttributes());
+            if (claim != null && content.message() != null) requireSame(claim, content.message(), inbound.isBare());
             return content;
         } catch (Throwable e) {
             return new Content(null, e);
@@ -91,11 +96,17 @@ public final class MessageReader {
         }
     }
 
-    /** Refuses a stored message if a person has changed its identity, because the inbox knows it by the old one. */
-    private static void requireSame(Claimed claim, Message<?> message) {
+    /**
+     * Refuses a stored message if a person has changed its identity, because the inbox knows it by the old one.
+     *
+     * @param isBare a bare message keeps its id. Its source changes when a later version knows its type; the claim then
+     *     checks the old identity, and the commit the new one
+     */
+    private static void requireSame(Claimed claim, Message<?> message, boolean isBare) {
         var kept = claim.message();
         var key = InboxKey.of(kept.queue(), message);
-        if (kept.key() != null && !kept.key().equals(key)) throw another("id, source or time", kept.key(), key);
+        if (!isBare && kept.key() != null && !kept.key().equals(key))
+            throw another("id, source or time", kept.key(), key);
         if (kept.blocks() && !Objects.equals(kept.subject(), message.subject()))
             throw another("subject", kept.subject(), message.subject());
     }

@@ -53,6 +53,27 @@ interface SchedulingContract {
     }
 
     @Test
+    default void headers_come_back_from_the_outbox_and_the_schedule() throws Exception {
+        var plain = message("s", "binary").message();
+        var properties = plain.properties()
+                .headers(Map.of("traceparent", "00-1", "__TypeId__", "a.B$C", "cloudEvents_subject", " \\'\";=ü😀 "));
+        var sent = new PendingMessage(
+                new OutgoingMessage(plain.exchange(), plain.routingKey(), properties, plain.body()), "s", false);
+        transact(fixture(), connection -> {
+            fixture().store().outbox().outbox().add(connection, List.of(sent));
+            return schedule().add(connection, sent, Instant.EPOCH);
+        });
+
+        schedule().move(10);
+
+        assertThat(Claimant.ofAllLanes(fixture()).all()).hasSize(2).allSatisfy(row -> {
+            var came = row.pending().message().properties();
+            assertThat(came.headers()).isEqualTo(properties.headers());
+            assertThat(came.contentType()).isEqualTo(properties.contentType());
+        });
+    }
+
+    @Test
     default void equal_ids_of_different_sources_stay_apart() throws Exception {
         scheduled("s", "same", Instant.now().minusSeconds(1));
         scheduledBy("/another", "same");

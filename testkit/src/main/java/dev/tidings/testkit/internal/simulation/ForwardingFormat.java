@@ -6,6 +6,8 @@ import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PersonalCipher;
+import java.util.Map;
+import java.util.Set;
 
 /** A format that passes every call on to another one. A subclass overrides the methods that it changes. */
 public abstract class ForwardingFormat implements MessageFormat {
@@ -24,6 +26,16 @@ public abstract class ForwardingFormat implements MessageFormat {
     @Override
     public Message<?> decode(IncomingMessage incoming, MessageTypes types) {
         return format.decode(incoming, types);
+    }
+
+    @Override
+    public Encoded encodeBinary(Message<?> message) {
+        return format.encodeBinary(message);
+    }
+
+    @Override
+    public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
+        return format.fields(incoming, paths);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.UnknownTypeException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,17 @@ public final class ReferenceFormat implements MessageFormat {
     public Encoded encode(Message<?> message) {
         messages.put(message.id(), message);
         return new Encoded("text/plain", message.id().getBytes(UTF_8));
+    }
+
+    @Override
+    public Encoded encodeBinary(Message<?> message) {
+        return encode(message);
+    }
+
+    /** Each body stands for a CloudEvent, so none is bare. */
+    @Override
+    public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
+        return Map.of("specversion", "1.0");
     }
 
     /** Returns the encoded message with this id. */

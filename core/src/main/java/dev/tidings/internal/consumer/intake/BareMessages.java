@@ -1,0 +1,193 @@
+package dev.tidings.internal.consumer.intake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.MessageProperties;
+import dev.tidings.Ordering;
+import dev.tidings.Place;
+import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.intake.Lookup.Kind;
+import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.InvalidMessageException;
+import dev.tidings.spi.InvalidMessageException.Reason;
+import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.store.Claimed;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns the bare messages of one queue into CloudEvents in binary mode, so that all later steps treat them like any
+ * other. The store and the dead letter queue keep them as they came. Thread-safe.
+ */
+public final class BareMessages {
+
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    private static final String STRUCTURED = "application/cloudevents";
+    private static final String SPEC_VERSION = "specversion";
+    private static final int LONGEST_TYPE = 255;
+
+    private final Subscription subscription;
+    private final Lookup type;
+    private final @Nullable Lookup id;
+    private final @Nullable Lookup subject;
+    private final Map<String, URI> sources;
+    private final BareTypes types;
+    private final Set<String> paths = new HashSet<>(Set.of(SPEC_VERSION));
+    private final MessageFormat format;
+    private final Environment environment;
+    private final AtomicBoolean hasMissedSubject = new AtomicBoolean();
+
+    private BareMessages(
+            Subscription subscription, Place type, BareRules rules, MessageFormat format, Environment environment) {
+        this.subscription = subscription;
+        this.type = Lookup.of(type);
+        this.id = rules.id() == null ? null : Lookup.of(rules.id());
+        this.subject = rules.subject() == null ? null : Lookup.of(rules.subject());
+        this.sources = rules.sources();
+        this.types = new BareTypes(subscription.queue(), this.type, MessageTypes.of(subscription.handled()));
+        this.format = format;
+        this.environment = environment;
+        for (var lookup : Arrays.asList(this.type, id, subject))
+            if (lookup != null && lookup.kind() == Kind.FIELD) paths.add(lookup.name());
+    }
+
+    /**
+     * Returns null if the subscription reads no bare messages.
+     *
+     * @throws ConfigurationException if the subscription promises a guarantee that its rules cannot keep
+     */
+    public static @Nullable BareMessages of(
+            Subscription subscription, BareRules rules, MessageFormat format, Environment environment) {
+        if (rules.equals(BareRules.NONE)) return null;
+        if (rules.type() == null)
+            throw refusal(
+                    subscription,
+                    "idFrom, subjectFrom and assumeSource apply only to bare messages. Say where their type is, with"
+                            + " typeFrom(…) or the property type-from.");
+        var bare = new BareMessages(subscription, rules.type(), rules, format, environment);
+        bare.requireGuarantees();
+        // A format that cannot read fields refuses now, and not at the first message.
+        format.fields(
+                new IncomingMessage(subscription.queue(), "", "", MessageProperties.none(), new byte[0]), Set.of());
+        return bare;
+    }
+
+    private void requireGuarantees() {
+        if (id == null && subscription.isOnce())
+            throw refusal(
+                    subscription,
+                    "a bare message has no id, so duplicates cannot be detected. Say where a unique id is, with"
+                            + " idFrom(…) or the property id-from. Or accept duplicates, with atLeastOnce() or the"
+                            + " property at-least-once.");
+        if (id != null && id.kind() != Kind.HEADER && id.kind() != Kind.FIELD && id.kind() != Kind.MESSAGE_ID)
+            throw refusal(
+                    subscription,
+                    id + " cannot be the id, because different messages share it. Take the id from a field, a header"
+                            + " or the message-id.");
+        if (subject == null && subscription.ordering() != Ordering.NONE)
+            throw refusal(
+                    subscription,
+                    "a bare message has no subject, so it has no order. Say where the subject is, with subjectFrom(…)"
+                            + " or the property subject-from.");
+    }
+
+    private static ConfigurationException refusal(Subscription subscription, String why) {
+        return new ConfigurationException("Subscription " + subscription.queue() + ": " + why);
+    }
+
+    /**
+     * Returns the message with its attributes in headers. A CloudEvent is returned as it is.
+     *
+     * @param claim null for a message from the broker
+     * @throws InvalidMessageException if the body is unreadable, or the type or a required id is missing
+     */
+    IncomingMessage asCloudEvent(IncomingMessage incoming, @Nullable Claimed claim) {
+        var theirs = incoming.properties();
+        if (isStructured(theirs.contentType()) || BinaryHeaders.areIn(theirs)) return incoming;
+        var fields = format.fields(incoming, paths);
+        if (fields.containsKey(SPEC_VERSION)) return incoming;
+
+        var name = typeOf(incoming, fields);
+        var messageId = idOf(incoming, fields, name, claim);
+        var headers = BinaryHeaders.of(messageId, sourceOf(name), name, subjectOf(incoming, fields, name));
+        headers.putAll(theirs.headers());
+        var properties = new MessageProperties(
+                theirs.contentType(),
+                theirs.contentEncoding(),
+                messageId,
+                theirs.correlationId(),
+                theirs.replyTo(),
+                name,
+                theirs.appId(),
+                theirs.timestamp(),
+                headers);
+        return new IncomingMessage(
+                incoming.queue(), incoming.exchange(), incoming.routingKey(), properties, incoming.body());
+    }
+
+    private static boolean isStructured(@Nullable String contentType) {
+        return contentType != null && contentType.strip().regionMatches(true, 0, STRUCTURED, 0, STRUCTURED.length());
+    }
+
+    private String typeOf(IncomingMessage incoming, Map<String, String> fields) {
+        var value = type.in(incoming, fields);
+        if (value == null || value.length() > LONGEST_TYPE)
+            throw invalid("the type is missing: " + type + " has no text of 1 to " + LONGEST_TYPE
+                    + " characters. Correct the publisher, or typeFrom(…) of the subscription");
+        return types.nameOf(value, incoming);
+    }
+
+    /**
+     * A stored message keeps the id with which it was stored. A new id is random, and not a hash of the body: the store
+     * keeps one row for each id, so it would drop the second of two equal messages.
+     */
+    private String idOf(IncomingMessage incoming, Map<String, String> fields, String name, @Nullable Claimed claim) {
+        var kept = claim == null ? null : claim.message().key();
+        if (kept != null) return kept.id();
+        var found = id == null ? null : id.in(incoming, fields);
+        if (found != null) return found;
+        if (subscription.isOnce())
+            throw invalid("the id of " + LogText.of(name) + " is missing: " + id + " has no text or whole number, so"
+                    + " a duplicate cannot be detected. Correct the publisher or idFrom(…) of the subscription, or"
+                    + " choose atLeastOnce()");
+        var random = environment.random();
+        long version4 = (random.nextLong() & ~0xF000L) | 0x4000L;
+        return new UUID(version4, (random.nextLong() >>> 2) | Long.MIN_VALUE).toString();
+    }
+
+    /** The default names the type, so ids need to be unique only within a type, and the route does not matter. */
+    private String sourceOf(String name) {
+        var assumed = sources.getOrDefault(name, sources.get(BareRules.ANY_TYPE));
+        return assumed != null ? assumed.toString() : "urn:tidings:bare:" + URLEncoder.encode(name, UTF_8);
+    }
+
+    private @Nullable String subjectOf(IncomingMessage incoming, Map<String, String> fields, String name) {
+        var found = subject == null ? null : subject.in(incoming, fields);
+        if (found == null && subscription.ordering() != Ordering.NONE && !hasMissedSubject.getAndSet(true))
+            log.warn(
+                    "message without a subject has no order, {} type={} subject-from={}; this is logged once",
+                    subscription.queue(),
+                    LogText.of(name),
+                    subject);
+        return found;
+    }
+
+    private static InvalidMessageException invalid(String why) {
+        return new InvalidMessageException(Reason.INVALID_ENVELOPE, why);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.tidings.internal.consumer.intake;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.internal.consumer.intake.Lookup.Kind;
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The types of one queue, by the values with which other programs name them. Immutable. */
+final class BareTypes {
+
+    private final Lookup lookup;
+
+    /** A value that is no routing key has an empty exchange here. */
+    private final Map<Route, String> names = new HashMap<>();
+
+    /** @throws ConfigurationException if one value names two types */
+    BareTypes(String queue, Lookup lookup, MessageTypes types) {
+        this.lookup = lookup;
+        for (var type : types.all()) {
+            if (lookup.kind() == Kind.ROUTING_KEY) {
+                add(queue, new Route(type.exchange(), type.routingKey()), type);
+                // The default exchange routes by the name of the queue.
+                if (type.routingKey().equals(queue)) add(queue, new Route("", queue), type);
+            } else if (lookup.kind() != Kind.CONSTANT) {
+                var declared = type.headers().get(lookup.name());
+                if (declared != null) add(queue, new Route("", declared), type);
+            }
+        }
+    }
+
+    private void add(String queue, Route route, MessageType type) {
+        var other = names.put(route, type.name());
+        if (other != null && !other.equals(type.name()))
+            throw new ConfigurationException("Subscription " + queue + ": " + lookup + " cannot tell " + other
+                    + " from " + type.name() + ", because both have the value " + route.key()
+                    + ". Change one, or take the type from another place.");
+    }
+
+    /** Returns the name of the type that declares this value. Otherwise the value itself is the name. */
+    String nameOf(String value, IncomingMessage message) {
+        var route = lookup.kind() == Kind.ROUTING_KEY ? Route.of(message) : new Route("", value);
+        return names.getOrDefault(route, value);
+    }
+}

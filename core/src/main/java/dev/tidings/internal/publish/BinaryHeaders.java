@@ -1,0 +1,72 @@
+package dev.tidings.internal.publish;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tidings.Message;
+import dev.tidings.MessageProperties;
+import dev.tidings.spi.MessageType;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The headers that hold the attributes of a CloudEvent in binary mode.
+ *
+ * @see <a href="https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/bindings/amqp-protocol-binding.md">AMQP binding</a>
+ */
+public final class BinaryHeaders {
+
+    private static final String PREFIX = "cloudEvents_";
+    private static final String OTHER_PREFIX = "cloudEvents:";
+
+    /** A copy in a dead letter queue keeps its headers only up to twice this size. */
+    private static final int MOST_BYTES = 32 * 1024;
+
+    private BinaryHeaders() {}
+
+    /** Returns the headers of the required attributes, and of the subject if there is one. */
+    public static Map<String, Object> of(String id, String source, String type, @Nullable String subject) {
+        var headers = new HashMap<String, Object>();
+        put(headers, "specversion", "1.0");
+        put(headers, "id", id);
+        put(headers, "source", source);
+        put(headers, "type", type);
+        put(headers, "subject", subject);
+        return headers;
+    }
+
+    /**
+     * Returns all headers of a message to publish.
+     *
+     * @param others the headers that it has in structured mode too
+     * @throws IllegalArgumentException if they are too large
+     */
+    static Map<String, Object> of(Message<?> message, MessageType type, Map<String, Object> others) {
+        var headers = of(message.id(), message.source().toString(), message.type(), message.subject());
+        put(headers, "time", message.time());
+        put(headers, "dataschema", message.dataschema());
+        put(headers, "correlationid", message.correlationId());
+        put(headers, "causationid", message.causationId());
+        message.extensions().forEach((name, value) -> put(headers, name, value));
+        headers.putAll(others);
+        headers.putAll(type.headers());
+        int bytes = 0;
+        for (var header : headers.entrySet())
+            bytes += header.getKey().length() + header.getValue().toString().getBytes(UTF_8).length;
+        if (bytes > MOST_BYTES)
+            throw new IllegalArgumentException(message.type() + ": the headers would have " + bytes
+                    + " bytes; the limit is " + MOST_BYTES + ". Use fewer or shorter extensions");
+        return headers;
+    }
+
+    /** Returns whether the headers hold attributes. */
+    public static boolean areIn(MessageProperties properties) {
+        for (var name : properties.headers().keySet())
+            if (name.startsWith(PREFIX) || name.startsWith(OTHER_PREFIX)) return true;
+        return false;
+    }
+
+    private static void put(Map<String, Object> headers, String attribute, @Nullable Object value) {
+        if (value != null) headers.put(PREFIX + attribute, value.toString());
+    }
+}
