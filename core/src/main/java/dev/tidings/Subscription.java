@@ -1,6 +1,7 @@
 package dev.tidings;
 
 import dev.tidings.internal.consumer.QueueSubscription;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -120,6 +121,45 @@ public interface Subscription {
      * @param messages the largest number in one transaction: 1 to 50, default 1
      */
     Subscription batched(int messages);
+
+    /**
+     * Reads bare messages too: those of other programs, whose body is the data alone. Each message that is no
+     * CloudEvent then counts as bare. Needs {@link #idFrom} or {@link #atLeastOnce}.
+     *
+     * @param place holds the name of a type, or the value that the type declares for this place: its routing key, or a
+     *     header of {@link BinaryMode} with the name of the header or field. Any other value is an unknown type
+     */
+    default Subscription typeFrom(Place place) {
+        return QueueSubscription.from(this).typeFrom(place);
+    }
+
+    /**
+     * Sets where a bare message has its id. Of the messages with the same type and id, only one takes effect. So the id
+     * of an entity fits only a type that occurs once for each entity.
+     *
+     * <p>A message without a value there is a dead letter. With {@link #atLeastOnce}, it gets a random id.
+     *
+     * @param place a field, a header or the message id
+     */
+    default Subscription idFrom(Place place) {
+        return QueueSubscription.from(this).idFrom(place);
+    }
+
+    /** Sets where a bare message has its subject. An {@link #ordered()} subscription needs it. Default: no subject. */
+    default Subscription subjectFrom(Place place) {
+        return QueueSubscription.from(this).subjectFrom(place);
+    }
+
+    /**
+     * Sets the source of bare messages. Default: {@code urn:tidings:bare:<type>}. Give the source that the publisher
+     * will have with Tidings: a bare message and a CloudEvent with the same id are then one message. Ids must be unique
+     * among all types with this source.
+     *
+     * @param types records or sealed interfaces; none means all types without a source of their own
+     */
+    default Subscription assumeSource(URI source, Class<?>... types) {
+        return QueueSubscription.from(this).assumeSource(source, types);
+    }
 
     /** Wraps the handlers that were added so far, for frameworks that bind a context to the thread. */
     Subscription around(UnaryOperator<MessageHandler<?>> wrapping);

@@ -1,8 +1,11 @@
 package dev.tidings.spring;
 
 import dev.tidings.Backoff;
+import dev.tidings.ConfigurationException;
 import dev.tidings.Ordering;
+import dev.tidings.Place;
 import dev.tidings.Subscription;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -120,6 +123,35 @@ record SubscriptionSettings(Map<String, String> values) {
                         key, "is '" + value + "'", "Set it to a duration such as 30s, up to 1d.");
             }
         },
+        TYPE_FROM("type-from") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return subscription.typeFrom(place(key, value));
+            }
+        },
+        ID_FROM("id-from") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return subscription.idFrom(place(key, value));
+            }
+        },
+        SUBJECT_FROM("subject-from") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return subscription.subjectFrom(place(key, value));
+            }
+        },
+        ASSUME_SOURCE("assume-source") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                try {
+                    return subscription.assumeSource(URI.create(value));
+                } catch (IllegalArgumentException | ConfigurationException e) {
+                    throw new InvalidPropertyException(
+                            key, "is '" + value + "'", "Set it to a URI such as urn:shop:user-service.");
+                }
+            }
+        },
         CONCURRENCY("concurrency") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {
@@ -213,6 +245,14 @@ record SubscriptionSettings(Map<String, String> values) {
             return DurationStyle.detectAndParse(value);
         } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException(key, "is '" + value + "'", "Set it to a duration: 500ms, 10s, 5m, 1h.");
+        }
+    }
+
+    private static Place place(String key, String value) {
+        try {
+            return Place.parse(value);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidPropertyException(key, "is '" + value + "'", "Correct it: " + e.getMessage() + ".");
         }
     }
 

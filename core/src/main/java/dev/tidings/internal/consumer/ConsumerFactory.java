@@ -14,6 +14,7 @@ import dev.tidings.internal.consumer.failure.OwnParts;
 import dev.tidings.internal.consumer.failure.RepeatedFailures;
 import dev.tidings.internal.consumer.failure.RetryingSink;
 import dev.tidings.internal.consumer.failure.StoreFailureSink;
+import dev.tidings.internal.consumer.intake.BareMessages;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.Postponement;
@@ -48,7 +49,8 @@ final class ConsumerFactory {
         var gates = gatesOf(subscription);
 
         // intake
-        var reader = new MessageReader(parts.format(), types, parts.limits());
+        var bare = BareMessages.of(subscription, subscription.bareRules(), parts.format(), environment);
+        var reader = new MessageReader(parts.format(), types, parts.limits(), bare);
         var returns = unhandled == null
                 ? null
                 : new ReturnReader(subscription, unhandled.returns(), reader, gates, environment);

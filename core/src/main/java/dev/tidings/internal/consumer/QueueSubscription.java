@@ -10,11 +10,14 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
 import dev.tidings.MessageHandler;
 import dev.tidings.Ordering;
+import dev.tidings.Place;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
+import dev.tidings.internal.consumer.intake.BareRules;
 import dev.tidings.internal.consumer.pipeline.Handling;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.spi.MessageTypes;
+import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -56,45 +59,60 @@ public final class QueueSubscription implements Subscription {
             int batch,
             @Nullable RetryPolicy retry,
             Ordering ordering,
-            @Nullable CircuitBreaker breaker) {
+            @Nullable CircuitBreaker breaker,
+            BareRules bare) {
 
         static final Settings DEFAULT =
-                new Settings(DEFAULT_CONCURRENCY, 0, null, null, true, 1, null, Ordering.NONE, null);
+                new Settings(DEFAULT_CONCURRENCY, 0, null, null, true, 1, null, Ordering.NONE, null, BareRules.NONE);
 
         Settings concurrency(int concurrency) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         Settings perSecond(int perSecond) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         Settings ageBudget(Duration ageBudget) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         Settings timeout(Duration timeout) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         Settings atLeastOnce() {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare);
         }
 
         Settings batch(int batch) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         Settings retry(RetryPolicy retry) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         Settings ordering(Ordering ordering) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         Settings breaker(CircuitBreaker breaker) {
-            return new Settings(concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker);
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+        }
+
+        Settings bare(BareRules bare) {
+            return new Settings(
+                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
         }
 
         RetryPolicy policy() {
@@ -215,6 +233,30 @@ public final class QueueSubscription implements Subscription {
     }
 
     @Override
+    public QueueSubscription typeFrom(Place place) {
+        return with(settings.bare(bareRules().type(place)));
+    }
+
+    @Override
+    public QueueSubscription idFrom(Place place) {
+        return with(settings.bare(bareRules().id(place)));
+    }
+
+    @Override
+    public QueueSubscription subjectFrom(Place place) {
+        return with(settings.bare(bareRules().subject(place)));
+    }
+
+    @Override
+    public QueueSubscription assumeSource(URI source, Class<?>... types) {
+        return with(settings.bare(bareRules().source(source, types)));
+    }
+
+    BareRules bareRules() {
+        return settings.bare();
+    }
+
+    @Override
     public QueueSubscription around(UnaryOperator<MessageHandler<?>> wrapping) {
         var wrapped = new LinkedHashMap<Class<?>, Handling>();
         handlers.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping)));
@@ -273,7 +315,8 @@ public final class QueueSubscription implements Subscription {
                 Math.min(settings.batch(), other.batch()),
                 settings.retry() == null ? other.retry() : settings.retry(),
                 settings.ordering().compareTo(other.ordering()) > 0 ? settings.ordering() : other.ordering(),
-                settings.breaker() == null ? other.breaker() : settings.breaker());
+                settings.breaker() == null ? other.breaker() : settings.breaker(),
+                settings.bare().and(other.bare(), queue));
     }
 
     private static int lowerRate(int one, int other) {
