@@ -3,10 +3,12 @@ package dev.tidings.spi;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.BrokerStatus;
+import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -54,6 +56,24 @@ public interface Broker extends AutoCloseable {
      * @param receiver called on the connection's thread, one delivery after another; must not block
      */
     Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver);
+
+    /**
+     * Delivers the messages of a queue that only this consumer has, as {@link #consume} does. The broker deletes the
+     * queue and its messages when the consumption or the connection ends, also if the process dies. After a lost
+     * connection, the client creates another one.
+     *
+     * <p>Optional: broadcasts and requests need it. An implementation passes {@code TemporaryQueueContract}.
+     *
+     * @param name up to 240 characters, unique in this client. It names the queue in deliveries and {@link #depths}.
+     *     The address of each queue begins with {@code <name>.tmp-}
+     * @param bindings to {@linkplain #declare declared} exchanges, each with the name as its queue
+     * @throws ConfigurationException if this broker has no temporary queues
+     */
+    default Consumption consumeTemporary(
+            String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
+        throw new ConfigurationException(getClass().getName() + " has no temporary queues, which " + name
+                + " needs. Implement Broker.consumeTemporary, or use neither broadcasts nor requests.");
+    }
 
     /**
      * Returns the depths of queues by name, without queues that do not exist or do not answer. Blocks for a round trip
