@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
+import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.transactions.TransactionsContract;
 import java.io.IOException;
@@ -128,7 +129,9 @@ class DocumentationTest {
 
     static Stream<Arguments> contracts() {
         return Stream.of(
-                Arguments.of("broker-contract.md", List.of(BrokerContract.class, OrderedQueueContract.class)),
+                Arguments.of(
+                        "broker-contract.md",
+                        List.of(BrokerContract.class, OrderedQueueContract.class, TemporaryQueueContract.class)),
                 Arguments.of("store-contract.md", List.of(StoreContract.class)),
                 Arguments.of("transactions-contract.md", List.of(TransactionsContract.class)));
     }

@@ -10,12 +10,15 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
+import dev.tidings.spi.TemporaryConsumer;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -23,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker client with two connections: one publishes, the other consumes. Each declares the topology before it does
@@ -94,9 +98,21 @@ final class AmqpBroker implements Broker {
 
     @Override
     public Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver) {
+        return read(queue, prefetch, receiver, null);
+    }
+
+    @Override
+    public Consumption consumeTemporary(
+            String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
+        return read(name, prefetch, consumer::delivered, new TemporaryQueue(name, bindings, consumer));
+    }
+
+    private Consumption read(
+            String queue, int prefetch, Consumer<Delivery> receiver, @Nullable TemporaryQueue temporary) {
         if (prefetch < 1 || prefetch > 65_535)
             throw new IllegalArgumentException("prefetch must be 1 to 65535: " + prefetch);
-        var consumer = new QueueReader(queue, prefetch, receiver, consuming::nudge, consumingSide.clock, conditions);
+        var consumer = new QueueReader(
+                queue, prefetch, receiver, consuming::nudge, consumingSide.clock, conditions, temporary);
         consumingSide.readers.add(consumer);
         consumingSide.startIfWanted();
         consuming.nudge();
@@ -128,7 +144,10 @@ final class AmqpBroker implements Broker {
     @Override
     public Map<String, QueueDepth> depths(Collection<String> queues) {
         var connection = consuming.connection() == null ? publishing.connection() : consuming.connection();
-        return connection == null || queues.isEmpty() ? Map.of() : QueueDepths.ask(connection, queues);
+        if (connection == null || queues.isEmpty()) return Map.of();
+        var addresses = new HashMap<String, String>();
+        for (var reader : consumingSide.readers) addresses.put(reader.queue(), reader.address());
+        return QueueDepths.ask(connection, queues, queue -> addresses.getOrDefault(queue, queue));
     }
 
     @Override
@@ -189,7 +208,9 @@ final class AmqpBroker implements Broker {
             for (var reader : readers) {
                 if (!topology.mayConsume(reader.queue())) continue;
                 // The next pass declares the missing queue before it reads from it.
-                if (!reader.readOn(connection, topology.isOrdered(reader.queue()))) topology.forget(reader.queue());
+                if (reader.readOn(connection, topology.isOrdered(reader.queue()))) continue;
+                if (reader.isTemporary()) topology.forget(); // one of its exchanges is missing
+                else topology.forget(reader.queue());
             }
         }
 

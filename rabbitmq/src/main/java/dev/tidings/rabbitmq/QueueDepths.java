@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +28,15 @@ final class QueueDepths {
 
     /** Returns the depths, without queues for which the broker gives no answer. */
     static Map<String, QueueDepth> ask(Connection connection, Collection<String> queues) {
+        return ask(connection, queues, UnaryOperator.identity());
+    }
+
+    /** @param addresses gives the broker's name for a queue */
+    static Map<String, QueueDepth> ask(
+            Connection connection, Collection<String> queues, UnaryOperator<String> addresses) {
         var asked = new QueueDepths(connection);
         try {
-            for (var queue : queues) asked.ask(queue);
+            for (var queue : queues) asked.ask(queue, addresses.apply(queue));
         } catch (IOException | ShutdownSignalException e) {
             log.debug("cannot read the queue depths: {}", Reason.of(e));
         } finally {
@@ -39,12 +46,12 @@ final class QueueDepths {
     }
 
     /** Asks for one queue. The broker closes the channel if the queue does not exist. */
-    private void ask(String queue) throws IOException {
+    private void ask(String queue, String address) throws IOException {
         var open = channel;
         if (open == null || !open.isOpen()) open = NoChannelException.open(connection);
         channel = open;
         try {
-            var answer = open.queueDeclarePassive(queue);
+            var answer = open.queueDeclarePassive(address);
             depths.put(queue, new QueueDepth(answer.getMessageCount(), answer.getConsumerCount()));
         } catch (IOException | ShutdownSignalException e) {
             if (Refusal.of(e) == null || !connection.isOpen()) throw e;

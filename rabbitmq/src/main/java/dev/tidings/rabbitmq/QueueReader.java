@@ -1,5 +1,7 @@
 package dev.tidings.rabbitmq;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AlreadyClosedException;
 import com.rabbitmq.client.Channel;
@@ -45,6 +47,7 @@ final class QueueReader {
     private final Runnable ended;
     private final ScheduledExecutorService clock;
     private final Conditions conditions;
+    private final @Nullable TemporaryQueue temporary;
     private final Retry retry = new Retry(LONGEST_WAIT);
     private @Nullable Receiver current; // guarded by this
     private volatile long since; // when the current channel was opened
@@ -59,6 +62,19 @@ final class QueueReader {
             Runnable ended,
             ScheduledExecutorService clock,
             Conditions conditions) {
+        this(queue, prefetch, receiver, ended, clock, conditions, null);
+    }
+
+    /** @param temporary creates a queue for each channel; null if the queue is durable */
+    QueueReader(
+            String queue,
+            int prefetch,
+            Consumer<Delivery> receiver,
+            Runnable ended,
+            ScheduledExecutorService clock,
+            Conditions conditions,
+            @Nullable TemporaryQueue temporary) {
+        this.temporary = temporary;
         this.conditions = conditions;
         this.queue = queue;
         this.prefetch = prefetch;
@@ -69,6 +85,15 @@ final class QueueReader {
 
     String queue() {
         return queue;
+    }
+
+    boolean isTemporary() {
+        return temporary != null;
+    }
+
+    /** Returns the broker's name for the queue. */
+    String address() {
+        return temporary == null ? queue : requireNonNullElse(temporary.address(), queue);
     }
 
     /** Returns whether the channel is lost and must be replaced now. Somebody may have deleted the queue. */
@@ -102,7 +127,11 @@ final class QueueReader {
             var refusal = Refusal.of(e);
             if (refusal == null) throw e;
             retry.failed(System.nanoTime());
-            conditions.report(new BrokerCondition(about(), refusal.reason(), remedy(refusal.code())));
+            conditions.report(
+                    temporary == null
+                            ? new BrokerCondition(about(), refusal.reason(), remedy(refusal.code()))
+                            : new BrokerCondition(
+                                    about(), temporary.reason(refusal), temporary.remedy(refusal.code())));
             if (!connection.isOpen()) throw e;
             return refusal.code() != AMQP.NOT_FOUND;
         }
@@ -115,7 +144,9 @@ final class QueueReader {
         try {
             var reading = new Receiver(opened);
             opened.basicQos(prefetch);
-            tag = opened.basicConsume(queue, false, ordered ? ORDERED : Map.of(), reading);
+            tag = temporary == null
+                    ? opened.basicConsume(queue, false, ordered ? ORDERED : Map.of(), reading)
+                    : temporary.consumeOn(opened, reading);
             current = reading;
             since = System.nanoTime();
             opened.addShutdownListener(this::ended); // called at once if the channel is already closed
@@ -215,7 +246,14 @@ final class QueueReader {
             var delivery = new ChannelDelivery(getChannel(), acks, open, message, envelope.isRedeliver());
             long skipped = OversizedBodies.skippedSize(body);
             if (skipped == 0) receiver.accept(delivery);
-            else keep(delivery, skipped);
+            else if (temporary == null) keep(delivery, skipped);
+            else replaceQueue(skipped);
+        }
+
+        /** The consumer of a temporary queue learns of a missed message by its new queue. */
+        private void replaceQueue(long size) {
+            log.warn("{}: a message of {} bytes is too large; replacing the temporary queue", queue, size);
+            close();
         }
 
         /** Leaves a message unsettled, because only the broker has its body. A return would bring it back at once. */

@@ -2,10 +2,11 @@ package dev.tidings.rabbitmq;
 
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
+import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
 import org.junit.jupiter.api.AutoClose;
 
 /** The same client on Qpid, which declares, returns and nacks in another way than RabbitMQ. */
-class EmbeddedBrokerContractTest implements BrokerContract {
+class EmbeddedBrokerContractTest implements BrokerContract, TemporaryQueueContract {
 
     @AutoClose
     private final CutConnections proxy =

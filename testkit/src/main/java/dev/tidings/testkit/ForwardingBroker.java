@@ -9,10 +9,12 @@ import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
+import dev.tidings.spi.TemporaryConsumer;
 import dev.tidings.spi.Topology;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -46,6 +48,12 @@ public abstract class ForwardingBroker implements Broker {
     @Override
     public Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver) {
         return broker.consume(queue, prefetch, receiver);
+    }
+
+    @Override
+    public Consumption consumeTemporary(
+            String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
+        return broker.consumeTemporary(name, bindings, prefetch, consumer);
     }
 
     @Override

@@ -8,11 +8,13 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
+import dev.tidings.spi.TemporaryConsumer;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -48,6 +50,28 @@ public final class ObservedBroker implements Broker {
         return broker.consume(queue, prefetch, delivery -> {
             listeners.delivered(delivery.message());
             receiver.accept(delivery);
+        });
+    }
+
+    @Override
+    public Consumption consumeTemporary(
+            String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
+        return broker.consumeTemporary(name, bindings, prefetch, new TemporaryConsumer() {
+            @Override
+            public void created(String address) {
+                consumer.created(address);
+            }
+
+            @Override
+            public void delivered(Delivery delivery) {
+                listeners.delivered(delivery.message());
+                consumer.delivered(delivery);
+            }
+
+            @Override
+            public void lost(String address) {
+                consumer.lost(address);
+            }
         });
     }
 

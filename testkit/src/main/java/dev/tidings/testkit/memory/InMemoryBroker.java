@@ -8,6 +8,7 @@ import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,7 @@ public final class InMemoryBroker implements BrokerFixture {
     private final Set<String> exchanges = new HashSet<>(); // guarded by this
     private final Set<Topology.Binding> bindings = new LinkedHashSet<>(); // guarded by this
     private final Set<MemoryClient> clients = new LinkedHashSet<>(); // guarded by this
+    private long temporaries; // guarded by this
     private boolean running = true; // guarded by this
 
     private InMemoryBroker() {}
@@ -88,6 +90,20 @@ public final class InMemoryBroker implements BrokerFixture {
         topology.queues()
                 .forEach(name -> queues.computeIfAbsent(name, fresh -> new MemoryQueue(fresh, ordered.contains(name))));
         bindings.addAll(topology.bindings());
+    }
+
+    /** Returns the address of the new queue; null if an exchange is missing. */
+    synchronized @Nullable String createTemporary(String name, Set<Topology.Binding> wanted) {
+        if (!wanted.stream().allMatch(binding -> exchanges.contains(binding.exchange()))) return null;
+        var address = name + ".tmp-" + HexFormat.of().toHexDigits(++temporaries, 10);
+        queues.put(address, new MemoryQueue(name, false));
+        for (var binding : wanted) bindings.add(new Topology.Binding(binding.exchange(), binding.pattern(), address));
+        return address;
+    }
+
+    synchronized void delete(String queue) {
+        queues.remove(queue);
+        bindings.removeIf(binding -> binding.queue().equals(queue));
     }
 
     synchronized PublishOutcome route(OutgoingMessage message) {

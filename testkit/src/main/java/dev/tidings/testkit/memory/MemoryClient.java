@@ -1,5 +1,7 @@
 package dev.tidings.testkit.memory;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.spi.Broker;
@@ -7,6 +9,7 @@ import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
+import dev.tidings.spi.TemporaryConsumer;
 import dev.tidings.spi.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** One application's connection to the in-memory broker. */
 final class MemoryClient implements Broker {
@@ -54,11 +59,22 @@ final class MemoryClient implements Broker {
         private final String queue;
         private final int prefetch;
         private final Consumer<Delivery> receiver;
+        private final @Nullable MemoryTemporary temporary;
 
-        Wish(String queue, int prefetch, Consumer<Delivery> receiver) {
+        Wish(String queue, int prefetch, Consumer<Delivery> receiver, @Nullable MemoryTemporary temporary) {
             this.queue = queue;
             this.prefetch = prefetch;
             this.receiver = receiver;
+            this.temporary = temporary;
+        }
+
+        /** Returns the broker's name for the queue. */
+        String address() {
+            return temporary == null ? queue : requireNonNullElse(temporary.address(), queue);
+        }
+
+        void deleteTemporary() {
+            if (temporary != null) temporary.delete();
         }
     }
 
@@ -91,9 +107,19 @@ final class MemoryClient implements Broker {
 
     @Override
     public Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver) {
-        if (prefetch < 1 || prefetch > 65_535)
-            throw new IllegalArgumentException("prefetch must be 1 to 65535: " + prefetch);
-        var wish = new Wish(queue, prefetch, receiver);
+        return consume(new Wish(queue, prefetch, receiver, null));
+    }
+
+    @Override
+    public Consumption consumeTemporary(
+            String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
+        var temporary = new MemoryTemporary(broker, name, bindings, consumer, connectionThread);
+        return consume(new Wish(name, prefetch, consumer::delivered, temporary));
+    }
+
+    private Consumption consume(Wish wish) {
+        if (wish.prefetch < 1 || wish.prefetch > 65_535)
+            throw new IllegalArgumentException("prefetch must be 1 to 65535: " + wish.prefetch);
         synchronized (broker) {
             wishes.add(wish);
             reconnect();
@@ -117,11 +143,16 @@ final class MemoryClient implements Broker {
             var depths = new HashMap<String, QueueDepth>();
             if (!isUp()) return depths;
             for (var name : queues) {
-                var queue = broker.queue(name);
+                var queue = broker.queue(addressOf(name));
                 if (queue != null) depths.put(name, queue.depth());
             }
             return depths;
         }
+    }
+
+    private String addressOf(String queue) {
+        for (var wish : wishes) if (wish.queue.equals(queue)) return wish.address();
+        return queue;
     }
 
     @Override
@@ -139,7 +170,7 @@ final class MemoryClient implements Broker {
         synchronized (broker) {
             if (!isUp()) return List.of();
             return wishes.stream()
-                    .map(wish -> wish.queue)
+                    .map(Wish::address)
                     .distinct()
                     .filter(queue -> !broker.isDeclared(queue))
                     .map(queue -> new BrokerCondition(
@@ -163,7 +194,8 @@ final class MemoryClient implements Broker {
         synchronized (broker) {
             int count = 0;
             for (var each : readers.entrySet())
-                if (each.getKey().queue.equals(queue)) count += each.getValue().unsettled();
+                if (each.getKey().address().equals(queue))
+                    count += each.getValue().unsettled();
             return count;
         }
     }
@@ -172,6 +204,7 @@ final class MemoryClient implements Broker {
         synchronized (broker) {
             readers.values().forEach(MemoryReader::close);
             readers.clear();
+            wishes.forEach(Wish::deleteTemporary);
         }
     }
 
@@ -187,7 +220,8 @@ final class MemoryClient implements Broker {
     }
 
     private void read(Wish wish) {
-        var queue = broker.queue(wish.queue);
+        if (wish.temporary != null) wish.temporary.create();
+        var queue = broker.queue(wish.address());
         if (queue == null || readers.containsKey(wish)) return;
         var reader = new MemoryReader(queue, wish.prefetch, wish.receiver, connectionThread);
         readers.put(wish, reader);
@@ -199,8 +233,9 @@ final class MemoryClient implements Broker {
         synchronized (broker) {
             wishes.remove(wish);
             var reader = readers.get(wish);
-            var queue = broker.queue(wish.queue);
+            var queue = broker.queue(wish.address());
             if (reader != null && queue != null) queue.leave(reader);
+            wish.deleteTemporary();
         }
     }
 
@@ -209,6 +244,7 @@ final class MemoryClient implements Broker {
             wishes.remove(wish);
             var reader = readers.remove(wish);
             if (reader != null) reader.close();
+            wish.deleteTemporary();
         }
     }
 

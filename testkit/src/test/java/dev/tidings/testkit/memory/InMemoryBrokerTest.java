@@ -6,10 +6,11 @@ import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.BrokerSteps;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.Received;
+import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class InMemoryBrokerTest implements BrokerContract, OrderedQueueContract {
+class InMemoryBrokerTest implements BrokerContract, OrderedQueueContract, TemporaryQueueContract {
 
     private final InMemoryBroker broker = InMemoryBroker.create();
 
