@@ -25,6 +25,14 @@ public interface Transactions {
     <R extends @Nullable Object> R call(Work<R> work) throws Exception;
 
     /**
+     * Returns whether a framework has begun a transaction on the calling thread. Tidings refuses a request then.
+     * Default false.
+     */
+    default boolean isActive() {
+        return false;
+    }
+
+    /**
      * Returns whether a rollback to a savepoint undoes all changes since then. Default true. False if a framework holds
      * changes outside the connection until the commit, as a persistence context does.
      */

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.springframework.context.ApplicationEventPublisher;
 
 /** The subscriptions to each queue, merged from {@link Subscribe} methods, beans and properties. */
 final class DeclaredSubscriptions {
@@ -19,9 +20,10 @@ final class DeclaredSubscriptions {
     private final Map<String, Integer> concurrency = new HashMap<>();
     private final Map<QueueAndRecord, Object> handledBy = new HashMap<>();
 
-    void add(SubscribeMethod method, UnaryOperator<String> placeholders) {
+    void add(SubscribeMethod method, UnaryOperator<String> placeholders, ApplicationEventPublisher events) {
         var annotation = method.annotation();
         var queue = queueOf(method, placeholders.apply(annotation.queue()));
+        if (annotation.broadcast()) queue = queue.broadcast(new Announcement(events, queue.queue()));
         claim(queue.queue(), method.type(), method);
         put(on(queue, method.type(), method));
         if (annotation.concurrency() != 0) lowerConcurrency(queue.queue(), annotation.concurrency());
@@ -88,6 +90,15 @@ final class DeclaredSubscriptions {
     @SuppressWarnings("unchecked") // the pipeline passes a handler only the type that it is registered for
     private static <T> Subscription on(Subscription subscription, Class<T> type, MessageHandler<?> handler) {
         return subscription.on(type, (MessageHandler<T>) handler);
+    }
+
+    /** A record, so that several methods of one queue publish one event. */
+    private record Announcement(ApplicationEventPublisher events, String queue) implements Runnable {
+
+        @Override
+        public void run() {
+            events.publishEvent(new MessagesMissed(queue));
+        }
     }
 
     private record QueueAndRecord(String queue, Class<?> record) {}

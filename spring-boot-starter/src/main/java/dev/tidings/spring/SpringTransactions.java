@@ -13,6 +13,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Spring transactions for handlers, so that JdbcClient and JPA share the connection. */
 final class SpringTransactions implements Transactions {
@@ -46,6 +47,11 @@ final class SpringTransactions implements Transactions {
     @Override
     public boolean goBackToSavepoints() {
         return false;
+    }
+
+    @Override
+    public boolean isActive() {
+        return TransactionSynchronizationManager.isActualTransactionActive();
     }
 
     /** Recognizes Spring's exceptions, because a JPA provider may not wrap an SQLException. */

@@ -45,4 +45,11 @@ public @interface Subscribe {
      * it.
      */
     int concurrency() default 0;
+
+    /**
+     * Whether every running instance gets each message, for state in memory such as a cache. The guarantee is
+     * {@linkplain dev.tidings.Subscription#broadcast(Runnable) weaker}: listen to {@link MessagesMissed}. All methods of
+     * a queue must agree.
+     */
+    boolean broadcast() default false;
 }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 
@@ -19,6 +20,9 @@ import tools.jackson.databind.node.ArrayNode;
 final class Subscribers {
 
     private static final String NOBODY = "-";
+
+    /** The end of the name that the queue of a broadcast has in one instance. */
+    private static final Pattern TEMPORARY = Pattern.compile("\\.tmp-\\p{XDigit}{10}$");
 
     private final List<Subscriber> all;
     private final Set<String> perhapsOutdated;
@@ -91,7 +95,8 @@ final class Subscribers {
         var known = new HashSet<String>();
         for (var subscriber : all) known.add(subscriber.queue());
         for (var queue : bound)
-            if (!known.contains(queue))
+            if (!known.contains(queue)
+                    && !known.contains(TEMPORARY.matcher(queue).replaceFirst("")))
                 all.add(new Subscriber(
                         queue,
                         NOBODY,

@@ -9,6 +9,7 @@ import dev.tidings.internal.consumer.concurrency.Gates;
 import dev.tidings.internal.consumer.intake.HeldDeliveries;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +93,9 @@ final class Fetching {
                     subscription.queue(),
                     subscription.concurrency());
         var unused = adjust();
-        if (parts.returns() != null || subscription.circuitBreaker() != null) task.start();
+        var broadcast = parts.broadcast();
+        if (parts.returns() != null || subscription.circuitBreaker() != null || broadcast != null) task.start();
+        if (broadcast != null) broadcast.awaitQueue();
     }
 
     /** Reports whether the database has left the last look for pauses unanswered. */
@@ -205,8 +208,11 @@ final class Fetching {
 
     private void consume() {
         var deliveries = held;
-        consumption =
-                broker.consume(subscription.queue(), prefetch(), delivery -> receiver.accept(deliveries.add(delivery)));
+        Consumer<Delivery> holding = delivery -> receiver.accept(deliveries.add(delivery));
+        var broadcast = parts.broadcast();
+        consumption = broadcast == null
+                ? broker.consume(subscription.queue(), prefetch(), holding)
+                : broadcast.consume(prefetch(), holding);
     }
 
     /** Twice the concurrency, so that the next message is here when a handler ends. */
@@ -230,6 +236,7 @@ final class Fetching {
     /** Ends the consumption of a queue without an order. Call it after the stop has begun. */
     void stop() {
         task.stop();
+        if (parts.broadcast() != null) parts.broadcast().stop();
         lock.lock();
         try {
             AllSteps.run(List.of(() -> end(!subscription.isOrdered(), Broker.Consumption::close), held::cancelled));

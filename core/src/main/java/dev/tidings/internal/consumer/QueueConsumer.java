@@ -48,13 +48,15 @@ final class QueueConsumer {
      *
      * @param returns null without a store
      * @param batches null if each message has a transaction of its own
+     * @param broadcast null if the instances share the queue
      */
     record Parts(
             Gates gates,
             MessageReader reader,
             @Nullable ReturnReader returns,
             MessageProcessor processor,
-            @Nullable BatchRunner batches) {}
+            @Nullable BatchRunner batches,
+            @Nullable Broadcast broadcast) {}
 
     QueueConsumer(QueueSubscription subscription, Broker broker, Parts parts, Environment environment) {
         this.subscription = subscription;

@@ -220,7 +220,7 @@ public final class HistoryRecorder implements TidingsListener {
         return new Entry(
                 environment.now(),
                 id,
-                properties.correlationId(),
+                businessTransactionOf(properties.correlationId()),
                 null,
                 properties.type(),
                 null,
@@ -228,5 +228,11 @@ public final class HistoryRecorder implements TidingsListener {
                 place,
                 attempt,
                 detail);
+    }
+
+    /** A request and its reply have the id of the request after a space. */
+    private static @Nullable String businessTransactionOf(@Nullable String correlationId) {
+        int space = correlationId == null ? -1 : correlationId.indexOf(' ');
+        return correlationId == null || space < 0 ? correlationId : correlationId.substring(0, space);
     }
 }

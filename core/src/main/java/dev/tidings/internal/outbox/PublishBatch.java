@@ -2,6 +2,8 @@ package dev.tidings.internal.outbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.publish.ReplyAddress;
+import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.OutgoingMessage;
@@ -20,6 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes one batch of rows. Rows of different subjects are published in parallel, rows of one subject one at a time:
@@ -27,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * of the subject stay.
  */
 final class PublishBatch {
+
+    private static final Logger log = LoggerFactory.getLogger(PublishBatch.class);
+
+    /** About three seconds. A requester does not wait until a person has created an exchange or given a permission. */
+    private static final int REPLY_RETRIES = 2;
 
     private final Broker broker;
     private final Leases leases;
@@ -77,7 +86,7 @@ final class PublishBatch {
         }
     }
 
-    /** Returns the rows that the broker has confirmed, and events without subscribers. */
+    /** Returns the rows that the broker has confirmed, events without subscribers, and replies without a requester. */
     List<OutboxRecord> done() {
         return done;
     }
@@ -137,10 +146,21 @@ final class PublishBatch {
                 if (row.pending().mustRoute()) failed(row, unroutable);
                 else confirmed(row); // an event without subscribers
             }
-            case PublishOutcome.Refused refused -> failed(row, refused);
+            case PublishOutcome.Refused refused -> {
+                if (row.attempts() < REPLY_RETRIES || !ReplyAddress.isReply(row.pending())) failed(row, refused);
+                else drop(row, refused);
+            }
             case PublishOutcome.NotSent notSent -> failed(row, notSent);
             case PublishOutcome.Unknown unknown -> failed(row, unknown);
         }
+    }
+
+    private void drop(OutboxRecord reply, PublishOutcome.Refused refused) {
+        log.warn(
+                "reply dropped, {}; the broker refuses it: {}",
+                reply.pending().message(),
+                LogText.of(refused.reason()));
+        confirmed(reply);
     }
 
     private void confirmed(OutboxRecord row) {

@@ -113,6 +113,11 @@ public final class UsedKeys {
         return OF_THREAD.get() != null ? work.run() : of(tx).during(work);
     }
 
+    /** Returns whether the thread runs a handler, or other work in a transaction of Tidings. All such work has keys. */
+    public static boolean isWorkRunning() {
+        return OF_THREAD.get() != null;
+    }
+
     /** Returns the keys of the thread's running work, or else those of the transaction. */
     public static UsedKeys of(Transaction tx) {
         var known = OF_THREAD.get();

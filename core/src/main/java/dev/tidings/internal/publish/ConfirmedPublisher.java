@@ -117,7 +117,7 @@ final class ConfirmedPublisher implements Publisher, PublishStrategy {
     }
 
     /** Returns null if the publish succeeded. */
-    private static @Nullable TidingsException failure(PendingMessage message, PublishOutcome outcome) {
+    static @Nullable TidingsException failure(PendingMessage message, PublishOutcome outcome) {
         return switch (outcome) {
             case PublishOutcome.Confirmed() -> {
                 log.debug("published {}", message);

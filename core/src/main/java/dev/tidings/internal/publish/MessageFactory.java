@@ -93,11 +93,23 @@ final class MessageFactory {
 
     private PendingMessage pending(Message<? extends Record> message, MessageFormat writing) {
         var type = types.typeOf(message.data().getClass());
-        return new PendingMessage(outgoing(message, type, writing), message.subject(), type.mustRoute());
+        var requester = type.kind() == MessageType.Kind.REPLY ? ReplyAddress.on(message) : null;
+        if (requester != null)
+            return requester.pending(
+                    outgoing(message, type, writing, requester.routingKey(), type.isBinary() || requester.isBare()));
+        return new PendingMessage(
+                outgoing(message, type, writing, routingKey(message, type), type.isBinary()),
+                message.subject(),
+                type.mustRoute());
     }
 
-    private OutgoingMessage outgoing(Message<? extends Record> message, MessageType type, MessageFormat writing) {
-        var encoded = type.isBinary() ? writing.encodeBinary(message) : writing.encode(message);
+    private OutgoingMessage outgoing(
+            Message<? extends Record> message,
+            MessageType type,
+            MessageFormat writing,
+            String routingKey,
+            boolean isBinary) {
+        var encoded = isBinary ? writing.encodeBinary(message) : writing.encode(message);
         var properties = new MessageProperties(
                 encoded.contentType(),
                 null,
@@ -107,8 +119,8 @@ final class MessageFactory {
                 message.type(),
                 source.toString(),
                 message.time(),
-                type.isBinary() ? BinaryHeaders.of(message, type, traceHeaders(message)) : traceHeaders(message));
-        return new OutgoingMessage(type.exchange(), routingKey(message, type), properties, encoded.body());
+                isBinary ? BinaryHeaders.of(message, type, traceHeaders(message)) : traceHeaders(message));
+        return new OutgoingMessage(type.exchange(), routingKey, properties, encoded.body());
     }
 
     private static String routingKey(Message<?> message, MessageType type) {

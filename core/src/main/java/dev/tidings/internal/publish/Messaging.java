@@ -40,6 +40,11 @@ public final class Messaging {
         return publisher;
     }
 
+    /** Returns a requester that refuses calls inside these transactions. */
+    public Requests requests(Broker broker, MessageFormat format, Transactions transactions, Environment environment) {
+        return new Requests(broker, factory, format, transactions, environment);
+    }
+
     /** Returns a strategy that sends messages directly to the broker, just before the commit. */
     public PublishStrategy confirmed() {
         return publisher;

@@ -9,6 +9,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.InvalidMessageException;
@@ -17,13 +18,15 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.Answers.Answer;
 import dev.tidings.spi.store.Answers.Entry;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Handles a command once for each step of a saga, and sends the answer to the saga. A repeated command gets the stored
- * answer. A command that arrives after its compensation is ignored. Thread-safe.
+ * answer. A command that arrives after its compensation is ignored. Outside a saga, it replies to the requester,
+ * and stores no answer. Thread-safe.
  */
 final class AnswerCommand<C, R> implements MessageHandler<C> {
 
@@ -33,12 +36,16 @@ final class AnswerCommand<C, R> implements MessageHandler<C> {
     private final MessageTypes replies;
     private final Answers answers;
     private final MessageFormat format;
+    private final Function<Message<?>, @Nullable ReplyAddress> requester;
 
+    /** @param requester gives null if no requester gets a reply */
     AnswerCommand(
             CommandHandler<? super C, ? extends R> handler,
             MessageTypes replies,
             Answers answers,
-            MessageFormat format) {
+            MessageFormat format,
+            Function<Message<?>, @Nullable ReplyAddress> requester) {
+        this.requester = requester;
         this.handler = handler;
         this.replies = replies;
         this.answers = answers;
@@ -49,13 +56,21 @@ final class AnswerCommand<C, R> implements MessageHandler<C> {
     public void on(Message<C> message, Transaction tx) throws Exception {
         var address = ReturnAddress.of(message);
         if (address == null) {
-            handle(message, tx);
+            replyOutsideSaga(message, tx);
             return;
         }
         var entry = answers.open(tx.connection(), address.saga(), address.step());
         KeyedFormat.requireNoErasure(format, tx::connection); // the lock may have taken long
         if (address.undoes()) undo(message, address, entry, tx);
         else act(message, address, entry, tx);
+    }
+
+    private void replyOutsideSaga(Message<C> message, Transaction tx) throws Exception {
+        var reply = handle(message, tx);
+        var address = requester.apply(message);
+        if (address == null) return;
+        requireNonNull(reply, "the handler has returned null, and the requester expects a reply");
+        tx.publish(reply, address.onto(PublishOptions.none()));
     }
 
     private void act(Message<C> message, ReturnAddress address, Entry entry, Transaction tx) throws Exception {

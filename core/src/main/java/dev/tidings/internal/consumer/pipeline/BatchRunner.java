@@ -113,12 +113,15 @@ public final class BatchRunner {
 
     private Message<?> handle(Item item, UnitOfWork.Batch batch) throws Exception {
         var message = item.inbound().forHandler(item.content(), batch::connection);
-        return batch.part(message.correlation(), part -> LogContext.around(message, () -> handle(message, part)));
+        return batch.part(
+                message.correlation(), part -> LogContext.around(message, () -> handle(message, item.inbound(), part)));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
-    private <T> Message<T> handle(Message<T> message, Transaction part) throws Exception {
-        var handler = (MessageHandler<T>) handlers.of(message).handler().by(BreakerGate.Permit.FREE);
+    private <T> Message<T> handle(Message<T> message, InboundMessage inbound, Transaction part) throws Exception {
+        var handler = (MessageHandler<T>) handlers.of(message)
+                .handler()
+                .by(BreakerGate.Permit.FREE, inbound.incoming().properties());
         handler.on(message, part); // a batched subscription has no breaker
         return message;
     }

@@ -89,7 +89,8 @@ public final class HandlerRunner {
             throws Exception {
         var bound = handlers.of(message);
         var intent = (MessageHandler<T>) bound.intent();
-        var handler = (MessageHandler<T>) bound.handler().by(attempt.permit());
+        var handler = (MessageHandler<T>) bound.handler()
+                .by(attempt.permit(), attempt.message().incoming().properties());
         try {
             if (intent != null) call(intent, attempt, content, unitOfWork);
             MessageHandler<T> once = (current, tx) -> {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
+import dev.tidings.MessageProperties;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
@@ -18,9 +19,10 @@ public final class Handling {
     private final UnaryOperator<MessageHandler<?>> around;
     private final @Nullable Class<?> replies;
     private final boolean intends;
+    private final AllowedReplies allowed;
 
     private interface Binding {
-        Bound to(@Nullable Answers answers, MessageFormat format);
+        Bound to(@Nullable Answers answers, MessageFormat format, AllowedReplies allowed);
     }
 
     /**
@@ -32,18 +34,30 @@ public final class Handling {
 
         Bound around(UnaryOperator<MessageHandler<?>> wrapping) {
             return new Bound(
-                    intent == null ? null : wrapping.apply(intent), permit -> wrapping.apply(handler.by(permit)));
+                    intent == null ? null : wrapping.apply(intent),
+                    (permit, properties) -> wrapping.apply(handler.by(permit, properties)));
         }
     }
 
     /** Creates the handler for one attempt. The circuit breaker sees only the application's own code. */
     interface Guarded {
-        MessageHandler<?> by(BreakerGate.Permit permit);
+        /** @param properties of the message, with the address for its reply */
+        MessageHandler<?> by(BreakerGate.Permit permit, MessageProperties properties);
     }
 
     /** @param replies null if nothing is answered */
     private Handling(
             Binding binding, UnaryOperator<MessageHandler<?>> around, @Nullable Class<?> replies, boolean intends) {
+        this(binding, around, replies, intends, AllowedReplies.TEMPORARY);
+    }
+
+    private Handling(
+            Binding binding,
+            UnaryOperator<MessageHandler<?>> around,
+            @Nullable Class<?> replies,
+            boolean intends,
+            AllowedReplies allowed) {
+        this.allowed = allowed;
         this.binding = binding;
         this.around = around;
         this.replies = replies;
@@ -52,7 +66,7 @@ public final class Handling {
 
     public static Handling by(MessageHandler<?> handler) {
         return new Handling(
-                (answers, format) -> new Bound(null, permit -> permit.around(handler)),
+                (answers, format, allowed) -> new Bound(null, (permit, properties) -> permit.around(handler)),
                 UnaryOperator.identity(),
                 null,
                 false);
@@ -66,11 +80,16 @@ public final class Handling {
         var replies = MessageTypes.repliesTo(command);
         var types = MessageTypes.of(replies, NothingToUndo.class);
         return new Handling(
-                (answers, format) -> {
+                (answers, format, allowed) -> {
                     var kept = requireNonNull(answers, "answers");
                     return new Bound(
                             intent == null ? null : new KeepIntent<C>(intent, kept),
-                            permit -> new AnswerCommand<C, R>(permit.aroundAnswering(handler), types, kept, format));
+                            (permit, properties) -> new AnswerCommand<C, R>(
+                                    permit.aroundAnswering(handler),
+                                    types,
+                                    kept,
+                                    format,
+                                    message -> allowed.addressOf(properties, message)));
                 },
                 UnaryOperator.identity(),
                 replies,
@@ -78,7 +97,11 @@ public final class Handling {
     }
 
     public Handling around(UnaryOperator<MessageHandler<?>> wrapping) {
-        return new Handling(binding, handler -> wrapping.apply(around.apply(handler)), replies, intends);
+        return new Handling(binding, handler -> wrapping.apply(around.apply(handler)), replies, intends, allowed);
+    }
+
+    public Handling replyingTo(AllowedReplies allowed) {
+        return new Handling(binding, around, replies, intends, allowed);
     }
 
     /** Returns the type of the replies, or null if there are none. */
@@ -93,6 +116,6 @@ public final class Handling {
 
     /** @param answers null only if nothing is answered */
     Bound with(@Nullable Answers answers, MessageFormat format) {
-        return binding.to(answers, format).around(around);
+        return binding.to(answers, format, allowed).around(around);
     }
 }

@@ -16,6 +16,6 @@ public final class Answering {
     public static <R, C extends Record & Command<R>> MessageHandler<C> of(
             Class<C> command, CommandHandler<C, R> handler, Answers answers, MessageFormat format) {
         var replies = MessageTypes.of(MessageTypes.repliesTo(command), NothingToUndo.class);
-        return new AnswerCommand<C, R>(handler, replies, answers, format);
+        return new AnswerCommand<C, R>(handler, replies, answers, format, message -> null);
     }
 }

@@ -1,0 +1,39 @@
+package dev.tidings.internal.consumer;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.internal.consumer.pipeline.AllowedReplies;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The instances that the messages of a subscription reach, and the addresses that its replies may reach.
+ *
+ * @param isBroadcast whether each instance gets every message
+ * @param whenMissed empty unless it is a broadcast
+ */
+record Reach(boolean isBroadcast, List<Runnable> whenMissed, AllowedReplies replies) {
+
+    static final Reach DEFAULT = new Reach(false, List.of(), AllowedReplies.TEMPORARY);
+
+    Reach broadcast(Collection<Runnable> more) {
+        return new Reach(true, with(more), replies);
+    }
+
+    Reach replyingTo(Collection<String> addresses) {
+        return new Reach(isBroadcast, whenMissed, replies.and(new AllowedReplies(Set.copyOf(addresses))));
+    }
+
+    /** @throws ConfigurationException if only one is a broadcast; the handlers of the other would lose their guarantee */
+    Reach and(Reach other, String queue) {
+        if (isBroadcast != other.isBroadcast)
+            throw new ConfigurationException("Subscription " + queue + ": only some of its handlers are a broadcast."
+                    + " Make all of them a broadcast, or give these a queue of their own.");
+        return new Reach(isBroadcast, with(other.whenMissed), replies.and(other.replies));
+    }
+
+    private List<Runnable> with(Collection<Runnable> more) {
+        return Stream.concat(whenMissed.stream(), more.stream()).distinct().toList();
+    }
+}
