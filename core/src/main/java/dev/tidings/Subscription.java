@@ -44,6 +44,9 @@ public interface Subscription {
      * when the command comes again. If the command that undoes the step comes first, Tidings replies to it without the
      * handler. The step's own command is then ignored when it comes.
      *
+     * <p>It also replies to a {@link Requester}, and to an AMQP {@linkplain #allowReplyTo reply-to}. Such a reply is not
+     * stored: a duplicate of the command gets none. It is dropped if the requester has gone.
+     *
      * @param command a record with {@link dev.tidings.CommandType}; its replies have {@link dev.tidings.ReplyType}
      * @throws ConfigurationException if the command already has a handler here, or does not declare its reply
      */
@@ -159,6 +162,38 @@ public interface Subscription {
      */
     default Subscription assumeSource(URI source, Class<?>... types) {
         return QueueSubscription.from(this).assumeSource(source, types);
+    }
+
+    /** Delivers each message to every instance, without notice of missed ones. See {@link #broadcast(Runnable)}. */
+    default Subscription broadcast() {
+        return QueueSubscription.from(this).broadcast();
+    }
+
+    /**
+     * Delivers each message to every running instance, for state in memory such as a cache. Each instance has a queue
+     * of its own, which ends with its connection. Nothing is stored, and there is no {@code .dlq}.
+     *
+     * <p>The guarantee is weaker: an instance may get a message twice, and misses messages while it is not connected
+     * or is paused. If a handler fails, its message is dropped. Cannot be combined with {@link #ordered()},
+     * {@link #batched}, {@link #answer} or retries with a delay.
+     *
+     * @param whenMissed runs after each time in which messages may have been missed: at the start, after a lost
+     *     connection or a pause, and after a dropped message. Clear the whole cache here. It runs beside the handlers,
+     *     without a transaction, and again if it throws an exception
+     */
+    default Subscription broadcast(Runnable whenMissed) {
+        return QueueSubscription.from(this).broadcast(whenMissed);
+    }
+
+    /**
+     * Lets {@link #answer} reply to further AMQP {@code reply-to} addresses. By default it replies only to temporary
+     * queues and direct reply-to, so that a forged command cannot reach other queues. A command with another address is
+     * handled without a reply, and logged.
+     *
+     * @param addresses names of queues, which may end in {@code *} for any rest, or {@code exchange/routingKey}
+     */
+    default Subscription allowReplyTo(String... addresses) {
+        return QueueSubscription.from(this).allowReplyTo(addresses);
     }
 
     /** Wraps the handlers that were added so far, for frameworks that bind a context to the thread. */

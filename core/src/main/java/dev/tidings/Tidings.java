@@ -25,6 +25,7 @@ import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.JoinedConnection;
 import dev.tidings.internal.publish.Messaging;
 import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.retention.RetentionKeeper;
@@ -84,6 +85,7 @@ public final class Tidings implements AutoCloseable {
     private final @Nullable Relay relay;
     private final PublishStrategy strategy;
     private final UnitOfWork unitOfWork;
+    private final Requests requests;
     private final @Nullable SagaEngine sagaEngine;
     private final Consumers consumers;
     private final @Nullable HistoryRecorder history;
@@ -131,6 +133,7 @@ public final class Tidings implements AutoCloseable {
                         environment);
         this.strategy = relay == null ? messaging.confirmed() : relay.publishStrategy();
         this.unitOfWork = messaging.unitOfWork(builder.chosenTransactions(), strategy);
+        this.requests = messaging.requests(this.broker, format, builder.chosenTransactions(), environment);
         this.watch = new HandlerWatch(environment);
         this.retention = new RetentionKeeper(store, builder.retention, environment);
         this.sagaEngine = builder.sagas.isEmpty() ? null : sagaEngine(builder, source);
@@ -237,6 +240,11 @@ public final class Tidings implements AutoCloseable {
     /** Returns a publisher that sends straight to the broker, without a transaction, and waits for the confirm. */
     public Publisher publisher() {
         return messaging.publisher();
+    }
+
+    /** Returns a requester, which sends a command and waits for its reply. It works from the start to the close. */
+    public Requester requester() {
+        return requests;
     }
 
     /**
@@ -415,6 +423,7 @@ public final class Tidings implements AutoCloseable {
                     new ArrayList<Runnable>(List.of(sampler::stop, retention::stop, this::stopConsuming, watch::stop));
             if (announcer != null) steps.add(announcer::close);
             if (relay != null) steps.add(() -> relay.close(RELAY_CLOSES_WITHIN));
+            steps.add(requests::close);
             steps.add(broker::close);
             if (history != null) steps.add(history::close);
             AllSteps.run(steps);

@@ -63,6 +63,7 @@ import org.springframework.util.StringUtils;
     SpringTransactionsConfiguration.class,
     StoreConfiguration.class,
     CorrelationConfiguration.class,
+    RequesterConfiguration.class,
     HealthConfiguration.class,
     MetricsConfiguration.class,
     TracingConfiguration.class,
@@ -121,7 +122,9 @@ public final class TidingsAutoConfiguration {
             SubscribeMethods methods,
             ObjectProvider<SubscriptionCustomizer> customizers) {
         var declared = new DeclaredSubscriptions();
-        methods.all().forEach(method -> declared.add(method, context.getEnvironment()::resolveRequiredPlaceholders));
+        methods.all()
+                .forEach(
+                        method -> declared.add(method, context.getEnvironment()::resolveRequiredPlaceholders, context));
         context.getBeansOfType(Subscription.class).forEach((name, bean) -> declared.add(bean, name));
         var sagas = new ArrayList<Saga<?>>();
         for (Saga<?> saga : context.getBeansOfType(Saga.class).values()) sagas.add(saga);

@@ -24,6 +24,7 @@ import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
 import dev.tidings.internal.consumer.pipeline.HandlerRunner;
 import dev.tidings.internal.consumer.pipeline.Handlers;
+import dev.tidings.internal.monitoring.Listeners;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,8 @@ final class ConsumerFactory {
     QueueConsumer consumerOf(QueueSubscription subscription) {
         var queue = subscription.queue();
         var environment = parts.environment();
-        var unhandled = parts.unhandled();
+        var broadcast = subscription.isBroadcast() ? new Broadcast(subscription, parts.broker(), environment) : null;
+        var unhandled = broadcast == null ? parts.unhandled() : null;
         var types = subscription.types();
         var gates = gatesOf(subscription);
 
@@ -74,14 +76,16 @@ final class ConsumerFactory {
         var repeated = new RepeatedFailures(own, subscription.concurrency());
         var classifier = new FailureClassifier(
                 subscription.retryPolicy(), returns != null, repeated, gates.stopping(), environment);
-        var failures = new RetryingSink(sinkOf(subscription, returns), gates.stopping(), parts.listeners());
+        var failures = broadcast == null
+                ? new RetryingSink(sinkOf(subscription, returns), gates.stopping(), parts.listeners())
+                : new RetryingSink(broadcast, gates.stopping(), Listeners.NONE); // there is no dead letter to report
 
         var processor = new MessageProcessor(
                 gates, type -> types.named(type) != null, runner, report, classifier, failures, returns, postponement);
         return new QueueConsumer(
                 subscription,
                 parts.broker(),
-                new QueueConsumer.Parts(gates, reader, returns, processor, batches),
+                new QueueConsumer.Parts(gates, reader, returns, processor, batches, broadcast),
                 environment);
     }
 

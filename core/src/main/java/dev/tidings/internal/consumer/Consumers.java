@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,7 @@ public final class Consumers {
         var subscriptions = declared.stream().map(QueueSubscription::from).toList();
         for (var subscription : subscriptions) {
             parts.format().requireReadable(subscription.types());
+            if (subscription.isBroadcast()) Broadcast.requireFit(subscription);
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
@@ -116,17 +118,24 @@ public final class Consumers {
         return pauses == null ? null : new PauseWatch(pauses, consumers, parts.watch(), parts.environment());
     }
 
-    /** Returns each queue, its dead letter queue and a binding for each type. */
+    /** Returns each queue, its dead letter queue and a binding for each type. Of a broadcast, only the exchanges last. */
     public Topology topology() {
         var topology = Topology.empty();
         for (var subscription : subscriptions) {
-            topology = subscription.isOrdered()
-                    ? topology.orderedQueue(subscription.queue())
-                    : topology.queue(subscription.queue());
-            topology = topology.queue(subscription.deadLetterQueue());
-            for (var type : subscription.types().all())
-                if (type.isBound()) topology = topology.bind(type.exchange(), type.routingKey(), subscription.queue());
+            var own = topologyOf(subscription);
+            topology = topology.and(
+                    subscription.isBroadcast() ? new Topology(own.exchanges(), Set.of(), Set.of(), Set.of()) : own);
         }
+        return topology;
+    }
+
+    static Topology topologyOf(QueueSubscription subscription) {
+        var topology = subscription.isOrdered()
+                ? Topology.empty().orderedQueue(subscription.queue())
+                : Topology.empty().queue(subscription.queue());
+        topology = topology.queue(subscription.deadLetterQueue());
+        for (var type : subscription.types().all())
+            if (type.isBound()) topology = topology.bind(type.exchange(), type.routingKey(), subscription.queue());
         return topology;
     }
 

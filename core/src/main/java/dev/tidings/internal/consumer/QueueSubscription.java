@@ -21,6 +21,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -43,6 +44,7 @@ public final class QueueSubscription implements Subscription {
     private final String queue;
     private final Map<Class<?>, Handling> handlers;
     private final Settings settings;
+    private final Reach reach;
 
     /**
      * @param perSecond 0 for no limit
@@ -120,7 +122,8 @@ public final class QueueSubscription implements Subscription {
         }
     }
 
-    private QueueSubscription(String queue, Map<Class<?>, Handling> handlers, Settings settings) {
+    private QueueSubscription(String queue, Map<Class<?>, Handling> handlers, Settings settings, Reach reach) {
+        this.reach = reach;
         this.queue = queue;
         this.handlers = Map.copyOf(handlers);
         this.settings = settings;
@@ -162,7 +165,7 @@ public final class QueueSubscription implements Subscription {
 
     /** @throws ConfigurationException if the queue name is invalid */
     public static QueueSubscription of(String queue) {
-        return new QueueSubscription(queue, Map.of(), Settings.DEFAULT);
+        return new QueueSubscription(queue, Map.of(), Settings.DEFAULT, Reach.DEFAULT);
     }
 
     /** @throws IllegalArgumentException if an application has implemented the interface */
@@ -194,7 +197,7 @@ public final class QueueSubscription implements Subscription {
         if (handlers.containsKey(type)) throw invalid(type.getName() + " has two handlers. Remove one.");
         var more = new LinkedHashMap<>(handlers);
         more.put(type, handling);
-        return new QueueSubscription(queue, more, settings);
+        return new QueueSubscription(queue, more, settings, reach);
     }
 
     @Override
@@ -257,10 +260,33 @@ public final class QueueSubscription implements Subscription {
     }
 
     @Override
+    public QueueSubscription broadcast() {
+        return new QueueSubscription(queue, handlers, settings, reach.broadcast(Set.of()));
+    }
+
+    @Override
+    public QueueSubscription broadcast(Runnable whenMissed) {
+        return new QueueSubscription(queue, handlers, settings, reach.broadcast(Set.of(whenMissed)));
+    }
+
+    @Override
+    public QueueSubscription allowReplyTo(String... addresses) {
+        return new QueueSubscription(queue, handlers, settings, reach.replyingTo(List.of(addresses)));
+    }
+
+    Reach reach() {
+        return reach;
+    }
+
+    boolean isBroadcast() {
+        return reach.isBroadcast();
+    }
+
+    @Override
     public QueueSubscription around(UnaryOperator<MessageHandler<?>> wrapping) {
         var wrapped = new LinkedHashMap<Class<?>, Handling>();
         handlers.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping)));
-        return new QueueSubscription(queue, wrapped, settings);
+        return new QueueSubscription(queue, wrapped, settings, reach);
     }
 
     @Override
@@ -284,7 +310,7 @@ public final class QueueSubscription implements Subscription {
     }
 
     private QueueSubscription with(Settings other) {
-        return new QueueSubscription(queue, handlers, other);
+        return new QueueSubscription(queue, handlers, other, reach);
     }
 
     @Override
@@ -294,7 +320,7 @@ public final class QueueSubscription implements Subscription {
         var second = from(other);
         var both = this;
         for (var entry : second.handlers.entrySet()) both = both.with(entry.getKey(), entry.getValue());
-        return new QueueSubscription(queue, both.handlers, merged(second.settings));
+        return new QueueSubscription(queue, both.handlers, merged(second.settings), reach.and(second.reach, queue));
     }
 
     private Settings merged(Settings other) {
@@ -348,7 +374,9 @@ public final class QueueSubscription implements Subscription {
 
     /** Returns the handlers by the type for which they were added. */
     Map<Class<?>, Handling> handlings() {
-        return handlers;
+        var replying = new LinkedHashMap<Class<?>, Handling>();
+        handlers.forEach((type, handling) -> replying.put(type, handling.replyingTo(reach.replies())));
+        return replying;
     }
 
     @Override
@@ -372,7 +400,7 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public boolean isOnce() {
-        return settings.once();
+        return settings.once() && !isBroadcast();
     }
 
     @Override
