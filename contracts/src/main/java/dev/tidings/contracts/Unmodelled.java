@@ -8,8 +8,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tidings.Personal;
-import java.lang.reflect.AnnotatedParameterizedType;
-import java.lang.reflect.AnnotatedType;
+import dev.tidings.internal.records.Nullness;
 import java.time.Year;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,7 +106,7 @@ final class Unmodelled {
         var components = type.getRawClass().getRecordComponents();
         var indexes = read.stream().map(SettableBeanProperty::getCreatorIndex).toList();
         for (int i = 0; i < components.length; i++)
-            if (!indexes.contains(i) && !components[i].getAnnotatedType().isAnnotationPresent(Nullable.class))
+            if (!indexes.contains(i) && !Nullness.of(components[i]).allowsNull())
                 facts.add(READ + "without the required " + components[i].getName());
         return facts;
     }
@@ -216,19 +215,15 @@ final class Unmodelled {
     private static void addComponents(Class<?> record, Set<String> facts) {
         facts.add(Arrays.stream(record.getRecordComponents())
                 .map(component -> component.getName()
-                        + nullsOf(component.getAnnotatedType())
+                        + nullsOf(Nullness.of(component))
                         + (component.isAnnotationPresent(Personal.class) ? " personal" : ""))
                 .collect(Collectors.joining(", ", record.getSimpleName() + "(", ")")));
     }
 
     /** Returns, for example, {@code <?>} for a required list of nullable elements. */
-    private static String nullsOf(AnnotatedType type) {
-        var within = type instanceof AnnotatedParameterizedType generic
-                ? Arrays.stream(generic.getAnnotatedActualTypeArguments())
-                        .map(Unmodelled::nullsOf)
-                        .collect(Collectors.joining(","))
-                : "";
-        return (within.contains("?") ? "<" + within + ">" : "") + (type.isAnnotationPresent(Nullable.class) ? "?" : "");
+    private static String nullsOf(Nullness type) {
+        var within = type.arguments().stream().map(Unmodelled::nullsOf).collect(Collectors.joining(","));
+        return (within.contains("?") ? "<" + within + ">" : "") + (type.allowsNull() ? "?" : "");
     }
 
     private void addSubtypes(@Nullable JsonSubTypes subtypes, Set<String> facts, Set<JavaType> seen) {

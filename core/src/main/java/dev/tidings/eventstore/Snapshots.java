@@ -1,5 +1,7 @@
 package dev.tidings.eventstore;
 
+import dev.tidings.internal.records.RecordAdvice;
+
 /**
  * Settings for the snapshots of long streams. With them, a {@link Decider} reads only the events since the last
  * snapshot. A snapshot is a cache: if the state does not read back equal, the decider reads all events.
@@ -12,7 +14,8 @@ package dev.tidings.eventstore;
 public record Snapshots<S>(Class<S> state, int every, int revision) {
 
     public Snapshots {
-        if (!state.isRecord()) throw new IllegalArgumentException(state.getName() + " is not a record.");
+        if (!state.isRecord())
+            throw new IllegalArgumentException(state.getName() + " is not a record" + RecordAdvice.on(state) + ".");
         if (every < 1) throw new IllegalArgumentException("A state is kept after 1 event or more, not " + every + ".");
     }
 }

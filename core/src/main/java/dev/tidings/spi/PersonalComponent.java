@@ -4,6 +4,9 @@ import dev.tidings.AttributeRules;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Personal;
 import dev.tidings.Subject;
+import dev.tidings.internal.records.KotlinMetadata;
+import dev.tidings.internal.records.Nullness;
+import dev.tidings.internal.records.RecordAdvice;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A record component with {@link Personal}. Immutable. */
@@ -39,7 +43,11 @@ public final class PersonalComponent {
         this.erased = erased;
     }
 
-    /** Returns whether a record, or a record within it, has personal data. */
+    /**
+     * Returns whether a record, or a record within it, has personal data.
+     *
+     * @throws ConfigurationException if a mark is invalid, such as one in a class that is no record
+     */
     public static boolean isIn(Class<?> record) {
         return PERSONAL.get(record);
     }
@@ -47,6 +55,7 @@ public final class PersonalComponent {
     /** Looks at all components, even after the first match, to find invalid marks. */
     private static boolean isIn(Type type, Set<Type> seen) {
         if (!seen.add(type)) return false;
+        if (type instanceof Class<?> plain) refuseIdleMarks(plain);
         boolean found = false;
         switch (type) {
             case Class<?> record
@@ -72,6 +81,24 @@ public final class PersonalComponent {
         return found;
     }
 
+    /** The compiler accepts the mark on any field. Without its component, the data would be written in plain text. */
+    private static void refuseIdleMarks(Class<?> type) {
+        for (var field : RecordAdvice.fieldsOf(type))
+            if (field.isAnnotationPresent(Personal.class) && !isMarkedComponent(type, field.getName()))
+                throw new ConfigurationException(type.getName() + "." + field.getName()
+                        + " has @Personal, but only the component of a record can be encrypted"
+                        + (type.isRecord()
+                                ? ". Its compiler has marked only the field: use Kotlin 2.4 or newer"
+                                : RecordAdvice.on(type))
+                        + ".");
+    }
+
+    private static boolean isMarkedComponent(Class<?> type, String name) {
+        return type.isRecord()
+                && Stream.of(type.getRecordComponents())
+                        .anyMatch(each -> each.getName().equals(name) && each.isAnnotationPresent(Personal.class));
+    }
+
     /**
      * Returns a personal component, or null if the component is not marked.
      *
@@ -87,16 +114,15 @@ public final class PersonalComponent {
                     name + " is a subject, which anyone can read, so it cannot be personal itself. Remove @Personal.");
         var isText = component.getType() == String.class;
         if (!isText && !mayBeNull(component))
-            throw new ConfigurationException(
-                    name + " is personal, and readers get null after an erasure. Make it @Nullable or Optional.");
+            throw new ConfigurationException(name + " is personal, and readers get null after an erasure. "
+                    + (KotlinMetadata.isOn(record) ? "Add a ? to its type." : "Make it @Nullable or Optional."));
         var accessor = personOf(record, mark, name).getAccessor();
         accessor.setAccessible(true);
         return new PersonalComponent(name, accessor, isText ? mark.erased() : null);
     }
 
     private static boolean mayBeNull(RecordComponent component) {
-        return component.getAnnotatedType().isAnnotationPresent(Nullable.class)
-                || component.getType() == Optional.class;
+        return Nullness.of(component).allowsNull() || component.getType() == Optional.class;
     }
 
     private static RecordComponent personOf(Class<?> record, Personal mark, String name) {

@@ -7,6 +7,7 @@ import dev.tidings.Correlation;
 import dev.tidings.EventType;
 import dev.tidings.ReplyType;
 import dev.tidings.Subject;
+import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.internal.text.KeyText;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -78,6 +79,8 @@ final class TypeDeclaration {
     }
 
     private static TypeDeclaration of(Class<?> dataClass) {
+        if (!dataClass.isRecord())
+            throw invalid(dataClass, "is not a record; a message type must be one" + RecordAdvice.on(dataClass));
         var event = dataClass.getAnnotation(EventType.class);
         var command = dataClass.getAnnotation(CommandType.class);
         var reply = dataClass.getAnnotation(ReplyType.class);
@@ -107,7 +110,6 @@ final class TypeDeclaration {
     }
 
     private MessageType checked() {
-        if (!dataClass.isRecord()) throw invalid(dataClass, "is not a record; a message type must be one");
         if (kind == MessageType.Kind.COMMAND && !Command.class.isAssignableFrom(dataClass))
             throw invalid(dataClass, "has @CommandType but does not implement Command");
         if (!NAME.matcher(name).matches() || name.length() > LONGEST_NAME)

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
+import dev.tidings.internal.records.Nullness;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
@@ -187,7 +188,7 @@ final class DataSurvey {
         mayHaveZones |= component.getAccessor().isAnnotationPresent(JsonTypeInfo.class);
         // JSON has one null. It can stand for the empty Optional only if the component cannot be null itself.
         var isSafeOptional = OPTIONALS.contains(component.getType())
-                && !component.getAnnotatedType().isAnnotationPresent(Nullable.class);
+                && !Nullness.of(component).allowsNull();
         if (isSafeOptional && !type.isReferenceType()) return;
         var value = isSafeOptional ? type.getReferencedType() : type;
         // Jackson reads a set of constants as an EnumSet, which cannot hold null.

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.tidings.ConfigurationException;
-import java.lang.reflect.AnnotatedParameterizedType;
-import java.lang.reflect.AnnotatedType;
+import dev.tidings.internal.records.Nullness;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -42,16 +42,15 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
     public JsonSetter.@Nullable Value findSetterInfo(MapperConfig<?> config, Annotated member) {
         var component = member instanceof AnnotatedParameter parameter ? componentOf(parameter) : null;
         if (component == null) return super.findSetterInfo(config, member);
-        var type = component.getAnnotatedType();
-        return JsonSetter.Value.construct(mayBeNull(type) ? Nulls.SET : Nulls.FAIL, contentNulls(component));
+        var mayBeNull = mayBeNull(component.getGenericType(), Nullness.of(component));
+        return JsonSetter.Value.construct(mayBeNull ? Nulls.SET : Nulls.FAIL, contentNulls(component));
     }
 
     /** Subscribers refuse null in a component that must have a value, so the publisher refuses it first. */
     @Override
     public @Nullable Object findNullSerializer(MapperConfig<?> config, Annotated member) {
         var component = member instanceof AnnotatedMember each ? componentNamed(each) : null;
-        if (component == null || component.getAnnotatedType().isAnnotationPresent(Nullable.class))
-            return super.findNullSerializer(config, member);
+        if (component == null || Nullness.of(component).allowsNull()) return super.findNullSerializer(config, member);
         return new RefusesNull(
                 OPTIONALS.contains(component.getType())
                         ? "is null, but would be read back as empty. Use Optional.empty()"
@@ -109,15 +108,15 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
     private static Nulls contentNulls(RecordComponent component) {
         var isContainer =
                 Iterable.class.isAssignableFrom(component.getType()) || Map.class.isAssignableFrom(component.getType());
-        if (!isContainer || !(component.getAnnotatedType() instanceof AnnotatedParameterizedType container))
-            return Nulls.DEFAULT;
-        var arguments = container.getAnnotatedActualTypeArguments();
-        return mayBeNull(arguments[arguments.length - 1]) ? Nulls.DEFAULT : Nulls.FAIL;
+        if (!isContainer || !(component.getGenericType() instanceof ParameterizedType container)) return Nulls.DEFAULT;
+        var arguments = container.getActualTypeArguments();
+        var element = Nullness.of(component).arguments().getLast();
+        return mayBeNull(arguments[arguments.length - 1], element) ? Nulls.DEFAULT : Nulls.FAIL;
     }
 
-    private static boolean mayBeNull(AnnotatedType type) {
-        if (type.isAnnotationPresent(Nullable.class)) return true;
-        var raw = type.getType() instanceof ParameterizedType generic ? generic.getRawType() : type.getType();
+    private static boolean mayBeNull(Type type, Nullness declared) {
+        if (declared.allowsNull()) return true;
+        var raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return raw instanceof Class<?> plain && OPTIONALS.contains(plain);
     }
 }

@@ -47,6 +47,8 @@ final class PersonalValues extends NopAnnotationIntrospector {
     }
 
     static @Nullable PersonalComponent componentOf(AnnotatedMember member) {
+        // Jackson also reaches classes that no declaration names, such as subclasses. This refuses marks in them.
+        if (!member.getDeclaringClass().isRecord()) PersonalComponent.isIn(member.getDeclaringClass());
         var component = member instanceof AnnotatedParameter parameter
                 ? DeclaredNulls.componentOf(parameter)
                 : named(member.getDeclaringClass().getRecordComponents(), member.getName());

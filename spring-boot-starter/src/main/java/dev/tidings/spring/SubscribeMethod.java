@@ -4,6 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.Transaction;
+import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -158,7 +159,8 @@ final class SubscribeMethod implements MessageHandler<Object> {
         var resolved = declared.resolve();
         if (resolved == null || !(resolved.isRecord() || resolved.isSealed()))
             throw invalid("cannot take " + parameter + "; a parameter must be a record with @EventType or @CommandType,"
-                    + " a sealed interface of such records, a Message of one, or the Transaction");
+                    + " a sealed interface of such records, a Message of one, or the Transaction"
+                    + (resolved == null ? "" : RecordAdvice.on(resolved)));
         try {
             MessageTypes.of(resolved);
             return resolved;
