@@ -1,0 +1,31 @@
+plugins {
+    kotlin("jvm") version "2.4.21"
+}
+
+repositories {
+    mavenLocal { content { includeGroup("dev.tidings") } } // filled by ./tidings install
+    mavenCentral()
+}
+
+dependencies {
+    implementation(platform("dev.tidings:tidings-bom:0.1.0-SNAPSHOT"))
+    implementation("dev.tidings:tidings-json")
+    implementation("dev.tidings:tidings-rabbitmq")
+    implementation("dev.tidings:tidings-postgres")
+    runtimeOnly("org.slf4j:slf4j-simple:2.0.18") // prints the log
+
+    testImplementation("dev.tidings:tidings-embedded") // a broker and a database without an installation
+    testImplementation("dev.tidings:tidings-testkit") // with JUnit, AssertJ and Awaitility
+    testImplementation("dev.tidings:tidings-contracts")
+    testRuntimeOnly("org.junit.platform:junit-platform-launcher")
+}
+
+kotlin.compilerOptions.allWarningsAsErrors = true
+
+tasks.test {
+    useJUnitPlatform()
+    testLogging {
+        events("passed", "failed")
+        setExceptionFormat("full")
+    }
+}
