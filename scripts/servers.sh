@@ -71,3 +71,19 @@ provide_prometheus() {
     { command -v prometheus && { command -v prometheus-alertmanager || command -v alertmanager; }; } >/dev/null ||
         install_packages prometheus prometheus-alertmanager
 }
+
+# Debian's Gradle is too old for the Kotlin example, so this takes conda-forge's. It runs on the JDK of the tests.
+provide_gradle() {
+    local version=9.3.1 prefix
+    prefix=$STATE/gradle-$version
+    if gradle --version 2>/dev/null | grep -E '^Gradle (9|[1-9][0-9])\.' >/dev/null; then return 0; fi
+    if [ ! -e "$prefix/installed" ]; then
+        command -v micromamba >/dev/null || return
+        echo "installing Gradle $version from conda-forge …" >&2
+        rm -rf "$prefix"
+        micromamba create --quiet --yes --no-deps --prefix "$prefix" --override-channels --channel conda-forge \
+            "gradle=$version" >&2 || return
+        : >"$prefix/installed"
+    fi
+    export PATH=$prefix/bin:$PATH
+}

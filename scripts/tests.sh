@@ -7,14 +7,16 @@ Usage: ./tidings test [--faults] [maven options]
 
 Runs the unit, contract and integration tests, and one end-to-end pass.
 
-  --faults   run all other tests instead: clusters, kills, crash matrices, the large simulation, other versions
+  --faults   run all other tests instead: clusters, kills, crash matrices, the large simulation, other versions,
+             the projects in examples/
 
 It calls mvn -B -T 3 -Prabbitmq -Dcyclonedx.skip=true verify with your options, for example -pl rabbitmq -am.
 -Dtest=Name -Dsurefire.failIfNoSpecifiedTests=false runs one test of either kind. The exit code is Maven's.
 
 Tests start private servers. If they are missing and this user may install packages, it installs Debian's
 rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for --faults or -Dtest Prometheus, without starting them
-as system services. Otherwise it says which tests it left out.
+as system services. The Kotlin example needs Gradle 9 or newer on the PATH, or micromamba, which installs it into
+.tidings. If something is missing, the command says which tests it left out.
 
   TIDINGS_RABBITMQ_HOME   use this RabbitMQ: a directory with sbin/rabbitmq-server. Put its Erlang on the PATH
   CI                      if set, a missing server is a failure
@@ -86,6 +88,7 @@ run_tests() {
     find_maven
     if [ "$excluded" != faults ]; then
         provide_prometheus || leave_out Prometheus "put prometheus and alertmanager on the PATH" prometheus
+        provide_gradle || leave_out Gradle "put gradle (9 or newer) or micromamba on the PATH" gradle
     fi
     provide_rabbitmq || leave_out RabbitMQ "set TIDINGS_RABBITMQ_HOME or install Debian's rabbitmq-server" rabbitmq
     provide_postgresql_15 || leave_out "PostgreSQL 15" "install Debian's postgresql-15" pgbench

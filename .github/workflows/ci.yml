@@ -44,6 +44,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # For the Kotlin example.
+      - if: contains(matrix.command, '--faults')
+        uses: gradle/actions/setup-gradle@v4
+        with:
+          gradle-version: 9.3.1
       - run: ${{ matrix.command }}
 
   containers:

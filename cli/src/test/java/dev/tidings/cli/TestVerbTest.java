@@ -24,6 +24,7 @@ class TestVerbTest {
     private static final String POSTGRESQL = "usr/lib/postgresql/15/bin/postgres";
     private static final String PGBOUNCER = "usr/sbin/pgbouncer";
     private static final String PROMETHEUS = "bin/prometheus";
+    private static final String GRADLE = "bin/gradle";
 
     private ScriptCheckout checkout;
 
@@ -33,6 +34,7 @@ class TestVerbTest {
         checkout.maven("");
         for (var server : List.of(RABBITMQ, POSTGRESQL, PGBOUNCER, PROMETHEUS, "bin/alertmanager"))
             checkout.write(server, "");
+        checkout.write(GRADLE, "#!/bin/sh\necho 'Gradle 9.3.1'");
     }
 
     @ParameterizedTest
@@ -50,7 +52,8 @@ class TestVerbTest {
         RABBITMQ + ", RabbitMQ, !faults | rabbitmq",
         POSTGRESQL + ", PostgreSQL 15, !faults | pgbench",
         PGBOUNCER + ", PgBouncer, !faults",
-        PROMETHEUS + ", Prometheus, !faults | prometheus"
+        PROMETHEUS + ", Prometheus, !faults | prometheus",
+        GRADLE + ", Gradle, !faults | gradle"
     })
     void a_missing_server_is_named_and_fails_only_in_ci(String file, String server, String excluded) throws Exception {
         Files.delete(checkout.machine.resolve(file));
@@ -60,6 +63,21 @@ class TestVerbTest {
 
         checkout.environment.put("CI", "true");
         assertThat(checkout.run(1, "test", "--faults")).contains(server + " is missing");
+    }
+
+    @Test
+    void micromamba_replaces_an_old_gradle_once() throws Exception {
+        checkout.write(GRADLE, "#!/bin/sh\necho 'Gradle 4.4.1'");
+        checkout.write("bin/micromamba", "#!/bin/sh\nuntil [ \"$1\" = --prefix ]; do shift; done; mkdir -p \"$2\"");
+        checkout.maven("echo \"$PATH\"");
+
+        assertThat(checkout.run(0, "test", "--faults"))
+                .contains("installing Gradle")
+                .doesNotContain("Left out");
+        assertThat(checkout.run(0, "test", "--faults")).doesNotContain("installing Gradle", "Left out");
+        assertThat(checkout.root.resolve(".tidings/test-faults.log"))
+                .content()
+                .startsWith(checkout.root + "/.tidings/gradle-");
     }
 
     @Test

@@ -174,6 +174,7 @@ class DocumentationTest {
 
     private static List<Path> pages() throws IOException {
         var pages = new HashSet<>(files(ROOT.resolve("docs"), ".md"));
+        pages.addAll(files(ROOT.resolve("examples"), "README.md"));
         try (var top = Files.list(ROOT)) {
             top.filter(path -> path.toString().endsWith(".md")).forEach(pages::add);
         }

@@ -127,6 +127,7 @@ class WaitsTest {
         try (var modules = Files.list(ROOT)) {
             for (var module : modules.filter(Files::isDirectory).toList()) {
                 all.addAll(javaIn(module.resolve("src/test/java")));
+                if (module.endsWith("examples")) all.addAll(javaIn(module));
                 if (module.endsWith("testkit")) all.addAll(javaIn(module.resolve("src/main/java")));
             }
         }

@@ -14,21 +14,22 @@ import javax.tools.ToolProvider;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs git, Maven and the compiler. */
-final class Tools {
+public final class Tools {
 
-    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    public static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     /** The current Tidings, its dependencies and these tests. */
-    static final List<String> CLASS_PATH =
+    public static final List<String> CLASS_PATH =
             List.of(System.getProperty("java.class.path").split(File.pathSeparator));
 
     /** The local repository of the Maven that runs the tests. Surefire sets the property. */
-    static final Path REPOSITORY =
+    public static final Path REPOSITORY =
             Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
 
     private Tools() {}
 
-    static boolean succeeds(Path directory, Path log, List<String> command) throws IOException, InterruptedException {
+    public static boolean succeeds(Path directory, Path log, List<String> command)
+            throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -43,7 +44,7 @@ final class Tools {
         }
     }
 
-    static void maven(Path project, Path repository, Path log, String... arguments)
+    public static void maven(Path project, Path repository, Path log, String... arguments)
             throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of("mvn", "-B", "-ntp", "-Dmaven.repo.local=" + repository));
         command.addAll(List.of(arguments));
@@ -51,7 +52,8 @@ final class Tools {
             throw new AssertionError("Maven failed in " + project + ":\n" + Files.readString(log, ISO_8859_1));
     }
 
-    static void compile(List<Path> sources, List<String> classPath, Path classes, String... more) throws IOException {
+    public static void compile(List<Path> sources, List<String> classPath, Path classes, String... more)
+            throws IOException {
         var options = new ArrayList<>(List.of(
                 "-proc:none",
                 "-parameters",
@@ -77,7 +79,7 @@ final class Tools {
         }
     }
 
-    static Path emptied(Path directory) throws IOException {
+    public static Path emptied(Path directory) throws IOException {
         FileSystemUtils.deleteRecursively(directory);
         return Files.createDirectories(directory).toAbsolutePath();
     }

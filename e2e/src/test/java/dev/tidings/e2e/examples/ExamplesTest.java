@@ -1,0 +1,91 @@
+package dev.tidings.e2e.examples;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.e2e.upgrade.Tools;
+import dev.tidings.testkit.internal.process.SharedPrograms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The projects in {@code examples} pass their tests with the artifacts of this build. */
+@Tag("faults")
+class ExamplesTest {
+
+    private static final Path EXAMPLES = Tools.ROOT.resolve("examples");
+    private static final Path WORK = Path.of("target", "examples").toAbsolutePath();
+
+    /** None of these JVMs lives long enough for the second compiler to pay. */
+    private static final String CHEAP_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
+    private static Path repository;
+
+    @BeforeAll
+    static void install() throws Exception {
+        repository = BuiltArtifacts.installIn(WORK.resolve("repository"));
+    }
+
+    @Test
+    void the_maven_projects_pass_their_tests_and_the_checks_of_this_repository() throws Exception {
+        var projects = mavenProjects();
+        for (var project : projects) {
+            sharePrograms(project.resolve("target"));
+            Tools.emptied(project.resolve("target/surefire-reports"));
+        }
+
+        Tools.maven(EXAMPLES, repository, WORK.resolve("maven.log"), "-DargLine=" + CHEAP_JVM, "--fail-at-end", "test");
+
+        assertThat(projects)
+                .as("projects with a report of their tests; examples/pom.xml must list each")
+                .isNotEmpty()
+                .allSatisfy(project -> assertThat(project.resolve("target/surefire-reports"))
+                        .isDirectoryContaining("glob:**Test.xml"));
+    }
+
+    @Test
+    @Tag("gradle")
+    void the_kotlin_project_passes_its_tests() throws Exception {
+        var project = EXAMPLES.resolve("kotlin");
+        sharePrograms(project.resolve("build"));
+        var cheapTests = Files.writeString(WORK.resolve("cheap-tests.gradle"), """
+            allprojects { tasks.withType(Test).configureEach { jvmArgs('%s'.split(' ')) } }
+            """.formatted(CHEAP_JVM));
+        var log = WORK.resolve("gradle.log");
+        var command = List.of(
+                "gradle",
+                "--no-daemon",
+                "--console=plain",
+                "--init-script=" + cheapTests,
+                "-Pkotlin.compiler.execution.strategy=in-process", // no daemon of Kotlin either
+                "-Dorg.gradle.jvmargs=-Xmx1g " + CHEAP_JVM,
+                "-Dmaven.repo.local=" + repository,
+                "test",
+                "--rerun");
+
+        boolean passed = Tools.succeeds(project, log, command);
+
+        var output = Files.readString(log, ISO_8859_1);
+        assertThat(passed).as(output).isTrue();
+        assertThat(output).containsPattern("ShopTest > .* PASSED").containsPattern("KotlinTypesTest > .* PASSED");
+    }
+
+    private static List<Path> mavenProjects() throws IOException {
+        try (var all = Files.list(EXAMPLES)) {
+            return all.filter(each -> Files.exists(each.resolve("pom.xml"))).toList();
+        }
+    }
+
+    /** Each example unpacks PostgreSQL into its build directory, unless the programs are there. */
+    private static void sharePrograms(Path buildDirectory) throws IOException {
+        var programs = Files.createDirectories(buildDirectory).resolve("postgresql");
+        if (Files.isDirectory(programs, LinkOption.NOFOLLOW_LINKS)) return;
+        Files.deleteIfExists(programs);
+        Files.createSymbolicLink(programs, Files.createDirectories(SharedPrograms.POSTGRESQL));
+    }
+}
