@@ -36,7 +36,8 @@ public final class Migrations {
             "V14__personal_data.sql",
             "V15__inbox_identity.sql",
             "V16__another_server.sql",
-            "V17__bounded_work.sql");
+            "V17__bounded_work.sql",
+            "V18__recurrence.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

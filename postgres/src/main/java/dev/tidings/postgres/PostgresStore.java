@@ -22,6 +22,7 @@ import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxView;
 import dev.tidings.spi.store.PersonalKeys;
 import dev.tidings.spi.store.ProjectionLog;
+import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Retention;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
@@ -68,6 +69,7 @@ public final class PostgresStore implements Store {
     private final PostgresBacklogs backlogs;
     private final PostgresAttention attention;
     private final Retention retention;
+    private final Recurrences recurrences;
 
     private PostgresStore(DataSource dataSource, @Nullable DataSource listening, Schema schema) {
         this.dataSource = requireNonNull(dataSource, "dataSource");
@@ -104,6 +106,7 @@ public final class PostgresStore implements Store {
         this.backlogs = new PostgresBacklogs(database, schema);
         this.attention = new PostgresAttention(database, schema);
         this.retention = new PostgresRetention(database, schema);
+        this.recurrences = bounded.repeatable(Recurrences.class, new PostgresRecurrences(database, schema));
     }
 
     /** Returns a store with its tables in the schema {@value #DEFAULT_SCHEMA}. */
@@ -252,5 +255,10 @@ public final class PostgresStore implements Store {
     @Override
     public Retention retention() {
         return retention;
+    }
+
+    @Override
+    public Recurrences recurrences() {
+        return recurrences;
     }
 }

@@ -58,7 +58,8 @@ public final class StoreInspection {
             "event_parked",
             "event_tag",
             "event_state",
-            "personal_key");
+            "personal_key",
+            "recurrence");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """

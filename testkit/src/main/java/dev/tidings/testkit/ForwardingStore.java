@@ -19,6 +19,7 @@ import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxView;
 import dev.tidings.spi.store.PersonalKeys;
 import dev.tidings.spi.store.ProjectionLog;
+import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Retention;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Store;
@@ -141,5 +142,10 @@ public abstract class ForwardingStore implements Store {
     @Override
     public @Nullable Retention retention() {
         return store.retention();
+    }
+
+    @Override
+    public @Nullable Recurrences recurrences() {
+        return store.recurrences();
     }
 }

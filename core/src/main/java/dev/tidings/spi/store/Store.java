@@ -92,4 +92,9 @@ public interface Store {
     default @Nullable Retention retention() {
         return null;
     }
+
+    /** Returns the positions of recurring messages. Default null: the store supports no recurring messages. */
+    default @Nullable Recurrences recurrences() {
+        return null;
+    }
 }

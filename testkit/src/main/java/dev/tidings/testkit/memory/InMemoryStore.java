@@ -29,6 +29,7 @@ import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxView;
 import dev.tidings.spi.store.PersonalKeys;
 import dev.tidings.spi.store.ProjectionLog;
+import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.Unhandled;
@@ -60,6 +61,7 @@ public final class InMemoryStore implements Store, StoreFixture {
     private final PersonalKeys personalKeys;
     private final Announcements announcements = new MemoryAnnouncements();
     private final MessageHistory history = new MemoryHistory();
+    private final Recurrences recurrences;
     private final MemoryBacklogs backlogs;
     private final DataSource dataSource;
 
@@ -82,6 +84,7 @@ public final class InMemoryStore implements Store, StoreFixture {
         this.events = new MemoryEvents(database);
         this.projections = new MemoryProjections(database, events);
         this.personalKeys = new MemoryPersonalKeys(database, events);
+        this.recurrences = new MemoryRecurrences(database);
         this.backlogs = new MemoryBacklogs(database, records, schedule, kept, sagas, projections);
         this.dataSource = new MemoryDataSource(database);
     }
@@ -192,6 +195,11 @@ public final class InMemoryStore implements Store, StoreFixture {
     @Override
     public MessageHistory history() {
         return history;
+    }
+
+    @Override
+    public Recurrences recurrences() {
+        return recurrences;
     }
 
     @Override

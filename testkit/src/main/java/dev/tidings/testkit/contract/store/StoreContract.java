@@ -15,6 +15,7 @@ public interface StoreContract
                 FencingContract,
                 LanesContract,
                 SchedulingContract,
+                RecurrencesContract,
                 UnhandledContract,
                 ClaimsContract,
                 AwaitedVersionContract,

@@ -14,6 +14,7 @@ import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.ProjectionLog.Lease;
 import dev.tidings.spi.store.ProjectionLog.Owner;
 import dev.tidings.spi.store.ProjectionLog.Shard;
+import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.Store;
@@ -178,5 +179,10 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
     @Override
     public Projections projections() {
         return port(Projections.class, InMemoryStore::projections);
+    }
+
+    @Override
+    public Recurrences recurrences() {
+        return port(Recurrences.class, InMemoryStore::recurrences);
     }
 }

@@ -13,6 +13,7 @@ import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.spi.store.ProjectionLog;
+import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Schedule;
@@ -152,6 +153,12 @@ public final class SimulatedStore extends ForwardingStore {
                 throw new IllegalStateException(e);
             }
         open.clear();
+    }
+
+    @Override
+    public @Nullable Recurrences recurrences() {
+        var recurrences = super.recurrences();
+        return recurrences == null ? null : port(Recurrences.class, recurrences);
     }
 
     /** Does nothing, because the underlying store is already verified. */
