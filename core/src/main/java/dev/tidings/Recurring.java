@@ -1,0 +1,90 @@
+package dev.tidings;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.internal.text.LogText;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * A message that Tidings publishes at each tick of a cron expression, once for all instances of the application.
+ * Immutable. Needs a store, whose clock decides when a tick is due.
+ *
+ * <p><b>Downtime.</b> A tick that is late is still published. It is skipped only if it is more than ten minutes late
+ * and a later tick is due as well. The first start publishes no tick of the past.
+ *
+ * <p><b>Daylight saving.</b> If the clock skips the time of a tick, the tick comes when the clock jumps. If the clock
+ * shows the time twice, the tick comes the first time. An expression for all 24 hours keeps its rhythm in real time.
+ */
+public final class Recurring {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+
+    private final String name;
+    private final Cron cron;
+    private final ZoneId zone;
+    private final Class<? extends Record> type;
+    private final Function<ZonedDateTime, ? extends Record> message;
+
+    private Recurring(
+            String name,
+            Cron cron,
+            ZoneId zone,
+            Class<? extends Record> type,
+            Function<ZonedDateTime, ? extends Record> message) {
+        this.name = name;
+        this.cron = cron;
+        this.zone = requireNonNull(zone, "zone");
+        this.type = requireNonNull(type, "type");
+        this.message = requireNonNull(message, "message");
+    }
+
+    /**
+     * Returns a recurring message.
+     *
+     * @param name identifies it in the store: 1 to 100 letters, digits, dots, hyphens and underscores
+     * @param cron six fields, as in Spring: second, minute, hour, day of the month, month, day of the week
+     * @param type an event or a command
+     * @param message makes the data for a tick. It runs outside a transaction, and may run on several instances for
+     *     one tick, so it must have no effect. If it throws, Tidings tries the tick ten times
+     * @throws ConfigurationException if the name or the expression is not valid, or the expression has no tick
+     */
+    public static <T extends Record> Recurring of(
+            String name, String cron, ZoneId zone, Class<T> type, Function<ZonedDateTime, T> message) {
+        if (!NAME.matcher(name).matches())
+            throw new ConfigurationException("The name of a recurring message is 1 to 100 letters, digits, dots,"
+                    + " hyphens and underscores: '" + LogText.of(name) + "'.");
+        try {
+            return new Recurring(name, new Cron(cron), zone, type, message);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException("Recurring message " + name + " has the cron expression '"
+                    + LogText.of(cron) + "': " + LogText.of(e.getMessage()) + ".");
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Class<? extends Record> type() {
+        return type;
+    }
+
+    /** Returns the first tick after this time. Ticks are whole seconds. */
+    public Instant tickAfter(Instant time) {
+        return cron.tickAfter(time, zone.getRules());
+    }
+
+    /** Returns the data of the message for a tick. */
+    public Record dataAt(Instant tick) {
+        return requireNonNull(message.apply(tick.atZone(zone)), "the function returned null");
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + cron + ", " + zone + ")";
+    }
+}
