@@ -27,6 +27,7 @@ import dev.tidings.internal.publish.Messaging;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.saga.SagaEngine;
@@ -94,6 +95,7 @@ public final class Tidings implements AutoCloseable {
     private final @Nullable AgeBudgets ageBudgets;
     private final HandlerWatch watch;
     private final RetentionKeeper retention;
+    private final RecurringEngine recurring;
     private final Sampler sampler;
     private final KeepAlive keepAlive = new KeepAlive();
     private final boolean hasProjections;
@@ -136,6 +138,8 @@ public final class Tidings implements AutoCloseable {
         this.requests = messaging.requests(this.broker, format, builder.chosenTransactions(), environment);
         this.watch = new HandlerWatch(environment);
         this.retention = new RetentionKeeper(store, builder.retention, environment);
+        this.recurring = new RecurringEngine(
+                builder.recurring, store, new RecurringEngine.Parts(source, unitOfWork, watch, environment));
         this.sagaEngine = builder.sagas.isEmpty() ? null : sagaEngine(builder, source);
         var parts = new Consumers.Parts(
                 this.broker,
@@ -157,8 +161,8 @@ public final class Tidings implements AutoCloseable {
                 builder.eventEngine(new EventEngine.Parts(source, types, format, unitOfWork, watch, environment));
         this.hasProjections = !builder.projections.isEmpty();
         // A simulated process has no JVM of its own.
-        this.keepsProcessAlive =
-                environment.equals(Environment.system()) && (!subscriptions.isEmpty() || hasProjections);
+        this.keepsProcessAlive = environment.equals(Environment.system())
+                && (!subscriptions.isEmpty() || hasProjections || !recurring.isEmpty());
         this.announcer = builder.announcer(subscriptions, plain, source);
         this.topology = consumers.topology().and(exchangesOf(types));
         var sources = new Sampler.Sources(
@@ -185,7 +189,8 @@ public final class Tidings implements AutoCloseable {
      * the broker refuses, unless it {@linkplain Builder#failFast(boolean) fails fast}. If this throws an exception, the
      * instance is closed.
      *
-     * <p>Subscriptions, sagas and projections keep the JVM alive until {@link #stopConsuming()} or {@link #close()}.
+     * <p>Subscriptions, sagas, projections and recurring messages keep the JVM alive until {@link #stopConsuming()} or
+     * {@link #close()}.
      *
      * @throws dev.tidings.TopologyConflictException if an exchange or a queue already exists with other settings
      * @throws ConfigurationException if the database refuses the login, if a table is missing, outdated or not
@@ -203,9 +208,10 @@ public final class Tidings implements AutoCloseable {
             if (relay != null) relay.start();
             if (sagaEngine != null) sagaEngine.start();
             consumers.start();
-            if (!consumers.states().isEmpty() || hasProjections) watch.start();
+            if (!consumers.states().isEmpty() || hasProjections || !recurring.isEmpty()) watch.start();
             sampler.start();
             retention.start();
+            recurring.start();
             if (history != null) history.start();
             if (announcer != null) announcer.start();
             if (eventEngine != null) eventEngine.start();
@@ -379,6 +385,11 @@ public final class Tidings implements AutoCloseable {
         return watch.stuck();
     }
 
+    /** Returns the reason for each {@link Recurring} message whose tick fails on this instance, by name. */
+    public Map<String, String> failingTicks() {
+        return recurring.failures();
+    }
+
     /** Returns the state of the connection to the broker. */
     public BrokerStatus status() {
         return broker.status();
@@ -390,8 +401,8 @@ public final class Tidings implements AutoCloseable {
     }
 
     /**
-     * Stops the subscriptions, sagas and projections for good, and waits for running handlers up to the drain timeout.
-     * Publishing works until {@link #close()}. May be called repeatedly, and before {@link #start()}.
+     * Stops the subscriptions, sagas, projections and recurring messages for good, and waits for running handlers up to
+     * the drain timeout. Publishing works until {@link #close()}. May be called repeatedly, and before {@link #start()}.
      */
     public void stopConsuming() {
         lifecycle.lock();
@@ -400,11 +411,13 @@ public final class Tidings implements AutoCloseable {
             stoppedConsuming = true;
             long deadline = environment.nanoTime() + drainTimeout.toNanos();
             var steps = new ArrayList<Runnable>();
+            steps.add(recurring::stop);
             if (sagaEngine != null) steps.add(sagaEngine::stop);
             if (eventEngine != null) steps.add(eventEngine::stop);
             steps.add(() -> consumers.close(drainTimeout));
             if (eventEngine != null) steps.add(() -> eventEngine.close(until(deadline)));
             if (sagaEngine != null) steps.add(() -> sagaEngine.awaitEnd(until(deadline)));
+            steps.add(() -> recurring.awaitEnd(() -> until(deadline)));
             steps.add(keepAlive::stop);
             AllSteps.run(steps);
         } finally {
@@ -510,6 +523,7 @@ public final class Tidings implements AutoCloseable {
         private final Map<String, QueueSubscription> subscriptions = new LinkedHashMap<>();
         private final List<Saga<?>> sagas = new ArrayList<>();
         private final List<Projection> projections = new ArrayList<>();
+        private final List<Recurring> recurring = new ArrayList<>();
         private final List<TidingsListener> listeners = new ArrayList<>();
         private List<String> masterKeys = List.of();
         private MessageTracing tracing = MessageTracing.NONE;
@@ -588,6 +602,12 @@ public final class Tidings implements AutoCloseable {
         /** Adds a saga. Keep its older versions until their instances have ended. Needs a store. */
         public Builder saga(Saga<?> saga) {
             sagas.add(saga);
+            return this;
+        }
+
+        /** Adds a message that is published at each tick of a cron expression. Needs a store. */
+        public Builder recurring(Recurring recurring) {
+            this.recurring.add(recurring);
             return this;
         }
 
@@ -765,6 +785,7 @@ public final class Tidings implements AutoCloseable {
                 all.addAll(subscription.answers());
             }
             all.addAll(SagaEngine.published(sagas));
+            for (var each : recurring) all.add(each.type());
             for (var projection : projections) all.addAll(projection.handlers().keySet());
             return MessageTypes.of(all);
         }

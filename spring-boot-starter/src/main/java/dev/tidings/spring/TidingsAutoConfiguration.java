@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Correlation;
 import dev.tidings.Publisher;
+import dev.tidings.Recurring;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
@@ -112,6 +113,7 @@ public final class TidingsAutoConfiguration {
                 .forEach(builder::listener);
         declarations.sagas().forEach(builder::saga);
         context.getBeansOfType(Projection.class).values().forEach(builder::project);
+        context.getBeansOfType(Recurring.class).values().forEach(builder::recurring);
         return builder.build();
     }
 
