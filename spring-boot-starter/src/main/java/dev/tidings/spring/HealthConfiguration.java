@@ -21,11 +21,12 @@ class HealthConfiguration {
     TidingsHealthIndicator tidingsHealthIndicator(Tidings tidings, ObjectProvider<Store> store) {
         var watched = store.getIfAvailable();
         return new TidingsHealthIndicator(
-                tidings::status,
-                tidings::conditions,
-                tidings::circuitBreakers,
-                tidings::lateMessages,
-                tidings::stuckHandlers,
-                watched == null ? null : new CachedAttention(watched));
+                        tidings::status,
+                        tidings::conditions,
+                        tidings::circuitBreakers,
+                        tidings::lateMessages,
+                        tidings::stuckHandlers,
+                        watched == null ? null : new CachedAttention(watched))
+                .withTicks(tidings::failingTicks);
     }
 }

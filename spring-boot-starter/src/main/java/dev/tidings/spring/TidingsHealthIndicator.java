@@ -30,6 +30,7 @@ final class TidingsHealthIndicator implements HealthIndicator {
     private final Supplier<Map<String, Duration>> lateMessages;
     private final Supplier<Map<String, Integer>> stuckHandlers;
     private final @Nullable CachedAttention attention;
+    private Supplier<Map<String, String>> failingTicks = Map::of;
 
     /** @param attention null without a store */
     TidingsHealthIndicator(
@@ -47,10 +48,18 @@ final class TidingsHealthIndicator implements HealthIndicator {
         this.attention = attention;
     }
 
+    TidingsHealthIndicator withTicks(Supplier<Map<String, String>> failingTicks) {
+        this.failingTicks = failingTicks;
+        return this;
+    }
+
     @Override
     public Health health() {
         var ofBroker = ofBroker();
-        var waiting = waiting();
+        var waiting = new LinkedHashMap<>(waiting());
+        var ticks = new TreeMap<>(failingTicks.get());
+        ticks.replaceAll((name, reason) -> Credentials.hiddenIn(reason));
+        if (!ticks.isEmpty()) waiting.put("failingTicks", ticks);
         var states = breakers.get();
         var refused =
                 conditions.get().stream().map(TidingsHealthIndicator::text).toList();

@@ -22,7 +22,7 @@ final class ServiceHealth implements Check {
 
     /** Details with their own findings. */
     private static final Set<String> EXPECTED =
-            Set.of("broker", "reason", "conditions", "circuitBreakers", "stuckHandlers");
+            Set.of("broker", "reason", "conditions", "circuitBreakers", "stuckHandlers", "failingTicks");
 
     private final HttpEndpoint address;
 
@@ -72,6 +72,7 @@ final class ServiceHealth implements Check {
                 .filter(each -> !EXPECTED.contains(each.getKey()))
                 .forEach(each -> findings.add(attention(each.getKey(), each.getValue())));
         details.path("stuckHandlers").properties().forEach(each -> findings.add(stuck(each.getKey(), each.getValue())));
+        details.path("failingTicks").properties().forEach(each -> findings.add(tick(each.getKey(), each.getValue())));
         details.path("circuitBreakers").properties().forEach(each -> {
             var state = each.getValue().asString();
             if (!state.equals("CLOSED")) findings.add(withheld(each.getKey(), state));
@@ -120,6 +121,15 @@ final class ServiceHealth implements Check {
                 "handlers of " + queue + " that do not return: " + text(count),
                 "Search this instance's log for \"handler stuck\": the stack shows where each one waits. Remove the"
                         + " cause, or restart the instance. A timeout on the subscription ends such attempts.");
+    }
+
+    private Finding tick(String name, JsonNode reason) {
+        return Finding.warning(
+                "tick-fails",
+                about(),
+                "recurring message " + name + " is not published: " + text(reason),
+                "Remove the cause; this instance's log has the stack. After ten attempts, restart the instance before"
+                        + " the next tick is due.");
     }
 
     private static String text(JsonNode value) {

@@ -88,6 +88,22 @@ class ServiceHealthTest {
     }
 
     @Test
+    void a_failing_tick_leads_to_the_log_of_its_service() {
+        answers(200, """
+                {"status":"UP","components":{"tidings":{"status":"ATTENTION","details":{"broker":"RabbitMQ",
+                 "failingTicks":{"report":"tick 2026-01-01T02:00:00Z: no calendar"}}}}}""");
+
+        var outcome = doctor();
+
+        assertThat(outcome.findings())
+                .singleElement()
+                .asString()
+                .startsWith("warning tick-fails service http://")
+                .endsWith(": recurring message report is not published: tick 2026-01-01T02:00:00Z: no calendar");
+        assertThat(outcome.remedies().getFirst()).contains("log").doesNotContain("TIDINGS_DATABASE_URL");
+    }
+
+    @Test
     void a_refusal_of_the_broker_is_an_error() {
         answers(200, """
                 {"status":"UP","components":{"tidings":{"status":"ATTENTION","details":{"broker":"RabbitMQ",
