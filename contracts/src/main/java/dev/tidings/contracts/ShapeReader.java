@@ -190,7 +190,9 @@ final class ShapeReader {
         var name = nameFor(type.getRawClass());
         names.put(type, name); // before the members, which may refer to it
         var components = new ArrayList<SettableBeanProperty>();
-        bean.creatorProperties().forEachRemaining(components::add);
+        bean.creatorProperties().forEachRemaining(each -> {
+            if (!components.contains(each)) components.add(each); // Jackson lists it again for each alias
+        });
         components.sort(Comparator.comparingInt(SettableBeanProperty::getCreatorIndex)); // in the order of declaration
         var written = unmodelled.writtenBy(type);
         var members = new LinkedHashMap<String, Member>();
