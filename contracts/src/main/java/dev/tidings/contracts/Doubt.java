@@ -18,6 +18,8 @@ record Doubt(String path, Kind kind, Set<String> written, Set<String> read) {
         ENCRYPTED,
         /** A getter writes a member that the reader reads. */
         UNDECLARED,
+        /** The writer spells the name of an optional member in a way that the reader does not read. */
+        RESPELLED,
         /** Writer and reader differ in an annotation or a setting. */
         UNMODELLED,
         /** As {@link #UNMODELLED}, for a value whose form is unknown on both sides. */
@@ -34,10 +36,15 @@ record Doubt(String path, Kind kind, Set<String> written, Set<String> read) {
      * @param accepted versions of the type, the latest last
      */
     static List<Doubt> newTo(Contract reader, Contract published, List<Contract> accepted) {
-        if (Version.of(published.version()).compareTo(Version.of(reader.version())) <= 0) return List.of();
+        var doubts = Fit.doubts(published.described(), reader.described());
+        // Another spelling loses the value in each version.
+        if (Version.of(published.version()).compareTo(Version.of(reader.version())) <= 0)
+            return doubts.stream()
+                    .filter(doubt -> doubt.kind() == Kind.RESPELLED)
+                    .toList();
         var known = knownTo(reader, accepted, each -> Fit.doubts(each.described(), reader.described()));
-        return Fit.doubts(published.described(), reader.described()).stream()
-                .filter(doubt -> !known.contains(doubt))
+        return doubts.stream()
+                .filter(doubt -> doubt.kind() == Kind.RESPELLED || !known.contains(doubt))
                 .toList();
     }
 
@@ -67,7 +74,7 @@ record Doubt(String path, Kind kind, Set<String> written, Set<String> read) {
 
     private boolean isCausedByWriter() {
         return switch (kind) {
-            case ENCRYPTED, UNDECLARED -> true;
+            case ENCRYPTED, UNDECLARED, RESPELLED -> true;
             case UNMODELLED -> written.stream().anyMatch(fact -> !fact.startsWith(Unmodelled.READ));
             case OPAQUE -> false;
         };
@@ -79,6 +86,9 @@ record Doubt(String path, Kind kind, Set<String> written, Set<String> read) {
                 + switch (kind) {
                     case ENCRYPTED -> "it is personal, so a subscriber without the key reads it as erased";
                     case UNDECLARED -> "a getter writes it, and the contract does not know its form";
+                    case RESPELLED ->
+                        "the writer spells its name differently, so the reader gets null. Let the reader read both"
+                                + " spellings, with tidings.member-names or MemberNames";
                     case UNMODELLED, OPAQUE ->
                         "the check cannot judge this difference" + side("writer", written) + side("reader", read);
                 };

@@ -217,6 +217,8 @@ final class Fit {
             names.retainAll(ours.members().keySet());
             place = other.definition();
             if (names.isEmpty() && !member.part().nullable()) add(path + "." + name, Rule.MISSING_MEMBER, "");
+            else if (names.isEmpty() && isRespelled(name, ours, theirs))
+                doubts.add(new Doubt(path + "." + name, Doubt.Kind.RESPELLED));
             for (var each : names) {
                 place = place(other, each);
                 compareMember(path + "." + name, requireNonNull(ours.members().get(each)), member);
@@ -226,6 +228,12 @@ final class Fit {
     }
 
     /** A personal value comes encrypted if the reader has no key, or after an erasure. Otherwise it comes plain. */
+    private static boolean isRespelled(String name, Shape.Structure written, Shape.Structure read) {
+        return written.members().keySet().stream()
+                .anyMatch(each ->
+                        Spelling.isSameName(each, name) && !read.members().containsKey(each));
+    }
+
     private void compareMember(String path, Member written, Member read) {
         boolean isOpaque =
                 written.part().shape() instanceof Opaque && read.part().shape() instanceof Opaque;

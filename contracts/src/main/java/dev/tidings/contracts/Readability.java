@@ -63,7 +63,7 @@ public sealed interface Readability {
     private static Readability beyondSchema(Contract published, Contract reader, List<Contract> accepted) {
         var fresh = Doubt.newTo(reader, published, accepted);
         var erased = fresh.stream()
-                .filter(doubt -> doubt.kind() == Doubt.Kind.ENCRYPTED)
+                .filter(doubt -> doubt.kind() == Doubt.Kind.ENCRYPTED || doubt.kind() == Doubt.Kind.RESPELLED)
                 .map(Doubt::toString)
                 .toList();
         if (!erased.isEmpty()) return new Breaks(erased);

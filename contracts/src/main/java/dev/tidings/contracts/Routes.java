@@ -15,10 +15,14 @@ final class Routes {
         if (!before.exchange().equals(now.exchange()) || !before.routingKey().equals(now.routingKey()))
             warnings.add("it goes to " + now.exchange() + ":" + now.routingKey() + " and no longer to "
                     + before.exchange() + ":" + before.routingKey() + ", where subscribers wait for it");
-        if (!before.subject().isEmpty() && !before.subject().equals(now.subject()))
+        if (!before.subject().isEmpty() && !isSameSubject(before, now))
             warnings.add("its subject was " + before.subject() + " and is " + orNone(now.subject())
                     + ": messages under way would lose their order");
         return warnings.size() == known;
+    }
+
+    private static boolean isSameSubject(Contract before, Contract now) {
+        return Spelling.isSameName(before.subject(), now.subject());
     }
 
     private static String named(String kind) {

@@ -5,11 +5,14 @@ import dev.tidings.spi.InvalidMessageException;
 import java.io.ByteArrayOutputStream;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.PropertyNamingStrategies.NamingBase;
 
 /**
  * Reads written data again, and refuses it unless it is equal. It does so for each value of a type that
@@ -17,6 +20,8 @@ import tools.jackson.core.json.JsonFactory;
  * Thread-safe.
  */
 final class ReadBack {
+
+    private static final Pattern COMPONENT = Pattern.compile("(?<=\\.)\\p{javaJavaIdentifierPart}+");
 
     private final DataBinding binding;
     private final JsonFactory messages;
@@ -99,7 +104,17 @@ final class ReadBack {
     private void requireEqual(String type, String place, Record written, Record read) {
         var difference = Difference.between(written, read, binding.ownForms());
         if (difference != null)
-            throw new IllegalArgumentException(type + ": " + place + difference.path() + " " + difference.fault());
+            throw new IllegalArgumentException(
+                    type + ": " + place + named(difference.path()) + " " + difference.fault());
+    }
+
+    /** Spells the components in a path as the mapper writes them. */
+    private String named(String path) {
+        var config = binding.mapper().serializationConfig();
+        if (!(config.getPropertyNamingStrategy() instanceof NamingBase naming)) return path;
+        return COMPONENT
+                .matcher(path)
+                .replaceAll(name -> Matcher.quoteReplacement(naming.nameForField(config, null, name.group())));
     }
 
     private static IllegalArgumentException unreadable(String type, InvalidMessageException refusal) {

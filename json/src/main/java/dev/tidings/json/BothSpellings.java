@@ -1,0 +1,78 @@
+package dev.tidings.json;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.annotation.JsonNaming;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+
+/**
+ * Gives each member its other spelling as an alias. Otherwise an optional member in that spelling would be unknown, and
+ * be read as null.
+ */
+final class BothSpellings extends NopAnnotationIntrospector {
+
+    private static final long serialVersionUID = 1;
+
+    private final JacksonAnnotationIntrospector annotations = new JacksonAnnotationIntrospector();
+    private final MemberNames written;
+
+    BothSpellings(MemberNames written) {
+        this.written = written;
+    }
+
+    /** Tidings' own messages keep their names, so that each instance reads them whatever its setting is. */
+    @Override
+    public @Nullable Object findNamingStrategy(MapperConfig<?> config, AnnotatedClass type) {
+        return isOwn(type.getRawType()) ? PropertyNamingStrategies.LOWER_CAMEL_CASE : null;
+    }
+
+    private static boolean isOwn(Class<?> type) {
+        return type.getName().startsWith("dev.tidings.internal.");
+    }
+
+    @Override
+    public @Nullable List<PropertyName> findPropertyAliases(MapperConfig<?> config, Annotated annotated) {
+        var declared = annotations.findPropertyAliases(config, annotated);
+        var other = annotated instanceof AnnotatedMember member ? otherSpelling(config, member) : null;
+        if (other == null) return declared;
+        var all = new ArrayList<>(declared == null ? List.<PropertyName>of() : declared);
+        if (!all.contains(PropertyName.construct(other))) all.add(PropertyName.construct(other));
+        return all;
+    }
+
+    /** Returns null if the member has only one spelling. */
+    private @Nullable String otherSpelling(MapperConfig<?> config, AnnotatedMember member) {
+        var owner = member.getDeclaringClass();
+        if (owner.isEnum() || owner.isAnnotationPresent(JsonNaming.class)) return null;
+        var explicit = annotations.findNameForDeserialization(config, member);
+        if (explicit != null && explicit.hasSimpleName()) return null;
+        var java = javaName(config, member);
+        if (java == null) return null;
+        var snake = PropertyNamingStrategies.SNAKE_CASE.nameForField(config, null, java);
+        if (snake.equals(java)) return null;
+        return written == MemberNames.SNAKE_CASE && !isOwn(owner) ? java : snake;
+    }
+
+    private @Nullable String javaName(MapperConfig<?> config, AnnotatedMember member) {
+        if (member instanceof AnnotatedParameter parameter) {
+            var implicit = annotations.findImplicitPropertyName(config, parameter);
+            var component = DeclaredNulls.componentOf(parameter);
+            return implicit != null || component == null ? implicit : component.getName();
+        }
+        if (!(member instanceof AnnotatedMethod)) return member.getName();
+        // Jackson keeps the capitals of setURL.
+        var name = member.getName().replaceFirst("^(set|with|get)(?=\\p{Lu})", "");
+        boolean keepsCapital = name.length() > 1 && Character.isUpperCase(name.charAt(1));
+        return keepsCapital ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.tidings.json;
+
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The spelling of names in the data of messages, events and states. Each constant writes one spelling and reads both, so
+ * data from before a switch stays readable.
+ *
+ * <p>Attributes, keys of maps, enum constants, and names from {@code @JsonProperty} or {@code @JsonNaming} stay as they
+ * are.
+ */
+public enum MemberNames {
+
+    /** Writes the component {@code userId} as {@code user_id}. */
+    SNAKE_CASE,
+
+    /**
+     * Writes {@code userId}, as the default mapper does. Unlike that, it also reads {@code user_id}. Use it as the step
+     * before {@link #SNAKE_CASE}, and to switch back.
+     */
+    CAMEL_CASE;
+
+    /**
+     * Returns a mapper for {@link CloudEventsJson#with(JsonMapper, dev.tidings.Limits)}. To add modules or settings,
+     * call its {@code rebuild()}.
+     */
+    public JsonMapper mapper() {
+        var builder = JsonMapper.builder();
+        builder.annotationIntrospector(
+                AnnotationIntrospector.pair(new BothSpellings(this), builder.annotationIntrospector()));
+        if (this == SNAKE_CASE) builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+        return builder.build();
+    }
+}
