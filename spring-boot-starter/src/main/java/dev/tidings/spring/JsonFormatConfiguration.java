@@ -13,6 +13,8 @@ class JsonFormatConfiguration {
     @Bean
     @ConditionalOnMissingBean
     MessageFormat tidingsMessageFormat(TidingsProperties properties) {
-        return CloudEventsJson.with(properties.limits().toLimits());
+        var limits = properties.limits().toLimits();
+        var names = properties.memberNames();
+        return names == null ? CloudEventsJson.with(limits) : CloudEventsJson.with(names.mapper(), limits);
     }
 }

@@ -1,6 +1,7 @@
 package dev.tidings.spring;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.json.MemberNames;
 import dev.tidings.rabbitmq.RabbitAddress;
 import dev.tidings.rabbitmq.TopologyMode;
 import java.time.Duration;
@@ -28,6 +29,8 @@ import org.springframework.util.unit.DataSize;
  *     only or primary one.
  * @param transactionManager Name of the PlatformTransactionManager bean for handlers. Default: the one
  *     with @TidingsTransactionManager, else the one for the DataSource.
+ * @param memberNames Spelling of the names that Tidings writes in JSON data: 'snake-case' or 'camel-case'. Both values
+ *     read both spellings. Default: only the names of the components, for writing and reading.
  * @param subscriptions Settings of a subscribed queue, such as '"email.user.created.queue".concurrency',
  *     '.at-least-once' or '.batched'.
  * @param broker Connection to RabbitMQ.
@@ -45,6 +48,7 @@ record TidingsProperties(
         @DefaultValue("20s") Duration drainTimeout,
         @Nullable String dataSource,
         @Nullable String transactionManager,
+        @Nullable MemberNames memberNames,
         @DefaultValue Map<String, String> subscriptions,
         @DefaultValue Broker broker,
         @DefaultValue Store store,

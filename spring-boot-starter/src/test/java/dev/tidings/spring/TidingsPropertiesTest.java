@@ -3,6 +3,7 @@ package dev.tidings.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Subscription;
+import dev.tidings.spi.MessageFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,19 @@ class TidingsPropertiesTest {
                             .apply(data("TIDINGS_BROKER_URI", "amqps://sailor:" + SECRET + "@127.0.0.1:1/fleet"));
                     assertThat(shown.getValue()).isEqualTo("amqps://******@127.0.0.1:1/fleet");
                 });
+    }
+
+    record Crew(String firstMate) {}
+
+    @Test
+    void the_spelling_of_member_names_is_a_property() {
+        var runner = new ApplicationContextRunner().withUserConfiguration(Bound.class, JsonFormatConfiguration.class);
+
+        runner.run(context -> assertThat(context.getBean(MessageFormat.class).encodeData(new Crew("Ada")))
+                .contains("firstMate"));
+        runner.withPropertyValues("tidings.member-names=snake-case")
+                .run(context -> assertThat(context.getBean(MessageFormat.class).encodeData(new Crew("Ada")))
+                        .contains("first_mate"));
     }
 
     @Test
