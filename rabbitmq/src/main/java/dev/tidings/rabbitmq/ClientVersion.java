@@ -1,6 +1,7 @@
 package dev.tidings.rabbitmq;
 
 import com.rabbitmq.client.ConnectionFactory;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,14 +14,16 @@ enum ClientVersion {
     /** The version of this project. It gets {@link GatheredWrites}. */
     OWN,
 
-    /** The version that Spring Boot chooses. It gets {@link ReadableHeaders}. */
+    /** An older version that a release of Spring Boot chooses. It gets {@link ReadableHeaders}. */
     OF_SPRING_BOOT,
 
     /** Tidings uses only the client's API. */
     UNTESTED;
 
     private static final String OWN_NUMBER = "5.37.1";
-    private static final String SPRING_BOOT_NUMBER = "5.30.0";
+
+    /** Of Spring Boot 3.5, 4.0 and 4.1.2. */
+    private static final Set<String> SPRING_BOOT_NUMBERS = Set.of("5.25.0", "5.27.1", "5.30.0");
 
     private static final Logger log = LoggerFactory.getLogger(ClientVersion.class);
 
@@ -29,7 +32,7 @@ enum ClientVersion {
 
     static ClientVersion of(String number) {
         if (number.equals(OWN_NUMBER)) return OWN;
-        if (number.equals(SPRING_BOOT_NUMBER)) return OF_SPRING_BOOT;
+        if (SPRING_BOOT_NUMBERS.contains(number)) return OF_SPRING_BOOT;
         log.warn(
                 "amqp-client {} is not tested with this Tidings, so only its public API is used. Writes are not"
                         + " gathered, and a message whose headers or size the client cannot take blocks the consuming"
