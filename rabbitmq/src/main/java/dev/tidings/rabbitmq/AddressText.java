@@ -91,13 +91,12 @@ final class AddressText {
         return text.length();
     }
 
-    private static RabbitAddress.Credentials credentials(String userInfo, boolean given) {
-        if (!given) return new RabbitAddress.Credentials("guest", "guest");
+    private static RabbitCredentials credentials(String userInfo, boolean given) {
+        if (!given) return new RabbitCredentials("guest", "guest");
         int colon = userInfo.indexOf(':');
         if (colon < 0)
             throw new ConfigurationException("The broker's address has a user but no password. " + FORM + " " + ENCODE);
-        return new RabbitAddress.Credentials(
-                decoded(userInfo.substring(0, colon)), decoded(userInfo.substring(colon + 1)));
+        return new RabbitCredentials(decoded(userInfo.substring(0, colon)), decoded(userInfo.substring(colon + 1)));
     }
 
     private static List<Address> hosts(String hosts, int defaultPort) {

@@ -22,7 +22,8 @@ final class Connector {
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
     private final RabbitAddress address;
-    private final ConnectionFactory factory;
+    private final @Nullable SSLContext sslContext;
+    private final Rotation rotation;
     private final String name;
     private volatile @Nullable Socket socket;
 
@@ -30,9 +31,15 @@ final class Connector {
     private volatile int tried;
 
     Connector(RabbitAddress address, String name, @Nullable SSLContext sslContext) {
+        this(address, name, sslContext, Rotation.NONE);
+    }
+
+    Connector(RabbitAddress address, String name, @Nullable SSLContext sslContext, Rotation rotation) {
         this.address = address;
         this.name = name;
-        this.factory = factory(address, sslContext, opened -> socket = opened);
+        this.sslContext = sslContext;
+        this.rotation = rotation;
+        factory(address, sslContext, opened -> {}); // a JVM without TLS fails now, not at each attempt
         this.tried = ThreadLocalRandom.current().nextInt(address.hosts().size());
     }
 
@@ -43,6 +50,7 @@ final class Connector {
      * @throws IOException if no host accepts the login; a refusal takes precedence over hosts that do not answer
      */
     Connection connect(BooleanSupplier closed) throws IOException, TimeoutException {
+        var factory = currentFactory();
         // The client runs one task for each channel at a time, so deliveries keep their order on virtual threads.
         var executor = Executors.newVirtualThreadPerTaskExecutor();
         Exception failure = null;
@@ -56,7 +64,8 @@ final class Connector {
                 return opened;
             } catch (IOException | TimeoutException e) {
                 log.debug("{}: cannot connect: {} at {}", name, Reason.of(e), host());
-                if (failure == null || Refusal.ofConnection(name, failure) == null) failure = e;
+                if (failure == null || Refusal.ofConnection(name, failure) == null)
+                    failure = address.options().loginByCertificate() ? CertificateLoginException.explaining(e) : e;
             }
         }
         executor.shutdown();
@@ -65,6 +74,18 @@ final class Connector {
             case TimeoutException slow -> throw slow;
             case null, default -> throw new IOException("closed");
         }
+    }
+
+    private ConnectionFactory currentFactory() throws IOException {
+        var timeout = address.options().connectionTimeout();
+        var current = rotation.currentSslContext(timeout);
+        var factory = factory(address, current == null ? sslContext : current, opened -> socket = opened);
+        var credentials = rotation.currentCredentials(timeout);
+        if (credentials != null) {
+            factory.setUsername(credentials.user());
+            factory.setPassword(credentials.password());
+        }
+        return factory;
     }
 
     /** Closes the socket of the last connection. Only this frees a thread that hangs in a write. */

@@ -2,6 +2,7 @@ package dev.tidings.rabbitmq;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.DefaultSaslConfig;
 import dev.tidings.ConfigurationException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * {@code guest}.
  *
  * <p>Parameters after a question mark: {@code heartbeat} in seconds (1 to 3600, default 10), {@code connection_timeout}
- * in milliseconds (1 to 600000, default 5000), and {@code channel_max} (1 to 65535, default the broker's). Others are
- * refused.
+ * in milliseconds (1 to 600000, default 5000), {@code channel_max} (1 to 65535, default the broker's), and
+ * {@code auth_mechanism} ({@code plain}, the default, or {@code external} to log in with the client's certificate instead
+ * of user and password). Others are refused.
  */
 public final class RabbitAddress {
 
@@ -34,23 +36,17 @@ public final class RabbitAddress {
     private final String vhost;
     private final AddressOptions options;
 
-    RabbitAddress(boolean secure, Credentials credentials, List<Address> hosts, String vhost, AddressOptions options) {
+    RabbitAddress(
+            boolean secure, RabbitCredentials credentials, List<Address> hosts, String vhost, AddressOptions options) {
+        if (options.loginByCertificate() && !secure)
+            throw new ConfigurationException(
+                    "The broker's address has auth_mechanism=external, but a login by certificate needs TLS. Use amqps.");
         this.secure = secure;
         this.user = credentials.user();
         this.password = credentials.password();
         this.hosts = List.copyOf(hosts);
         this.vhost = vhost;
         this.options = options;
-    }
-
-    /** User and password, decoded. */
-    record Credentials(String user, String password) {
-
-        /** Omits the password. */
-        @Override
-        public String toString() {
-            return "Credentials[user=" + user + "]";
-        }
     }
 
     /**
@@ -78,6 +74,10 @@ public final class RabbitAddress {
         return secure;
     }
 
+    AddressOptions options() {
+        return options;
+    }
+
     /**
      * Applies all settings of the address except the hosts. Pass {@link #hosts()} to
      * {@link ConnectionFactory#newConnection(List, String)}. With TLS, the JVM must trust the server's certificate,
@@ -102,6 +102,7 @@ public final class RabbitAddress {
         factory.setHandshakeTimeout((int) options.connectionTimeout().toMillis());
         factory.setChannelRpcTimeout((int) ANSWER.toMillis());
         if (options.channelMax() > 0) factory.setRequestedChannelMax(options.channelMax());
+        if (options.loginByCertificate()) factory.setSaslConfig(DefaultSaslConfig.EXTERNAL);
         if (secure) secure(factory, trusted);
         return factory;
     }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,8 @@ public final class RabbitBroker {
         private Duration confirmTimeout = Duration.ofSeconds(5);
         private int maxInFlight = 256;
         private @Nullable SSLContext sslContext;
+        private @Nullable Supplier<SSLContext> sslContexts;
+        private @Nullable Supplier<RabbitCredentials> credentials;
 
         private Builder(RabbitAddress address) {
             this.address = address;
@@ -123,24 +126,54 @@ public final class RabbitBroker {
             return this;
         }
 
-        /** Sets the trusted certificates for {@code amqps} (default the JVM's). */
+        /** Sets the trusted certificates and the client's certificate for {@code amqps} (default the JVM's). */
         public Builder sslContext(SSLContext sslContext) {
             this.sslContext = sslContext;
+            this.sslContexts = null;
+            return this;
+        }
+
+        /**
+         * Replaces {@link #sslContext(SSLContext)} for certificates that rotate. Tidings calls the supplier as it calls
+         * that of {@link #credentials(Supplier)}.
+         */
+        public Builder sslContexts(Supplier<SSLContext> sslContexts) {
+            this.sslContext = null;
+            this.sslContexts = sslContexts;
+            return this;
+        }
+
+        /**
+         * Replaces user and password of the address with credentials that rotate. Tidings calls the supplier before each
+         * attempt to connect. Open connections keep their login.
+         *
+         * @param credentials must be thread-safe. If it throws, returns null or exceeds the address's
+         *     {@code connection_timeout}, Tidings tries again later. The log has the class of its exception, but not the
+         *     text
+         */
+        public Builder credentials(Supplier<RabbitCredentials> credentials) {
+            this.credentials = credentials;
             return this;
         }
 
         /**
          * Returns the broker, which is not started yet.
          *
-         * @throws ConfigurationException if there is an SSLContext for an {@code amqp} address
+         * @throws ConfigurationException if there is an SSLContext for an {@code amqp} address, or a supplier of
+         *     credentials for a login by certificate
          */
         public Broker build() {
-            if (sslContext != null && !address.isSecure())
+            if ((sslContext != null || sslContexts != null) && !address.isSecure())
                 throw new ConfigurationException(
                         "There is an SSLContext, but the broker's address begins with amqp, which has no TLS."
                                 + " Use amqps, or remove the SSLContext.");
+            if (credentials != null && address.options().loginByCertificate())
+                throw new ConfigurationException(
+                        "There is a supplier of credentials, but the broker's address has auth_mechanism=external, which"
+                                + " uses no password. Remove one of them.");
+            var rotation = new Rotation(credentials, sslContexts);
             return new AmqpBroker(
-                    purpose -> new Connector(address, connectionName + " " + purpose, sslContext),
+                    purpose -> new Connector(address, connectionName + " " + purpose, sslContext, rotation),
                     topology,
                     new ExistingParts(existingQueues, existingExchanges),
                     confirmTimeout,

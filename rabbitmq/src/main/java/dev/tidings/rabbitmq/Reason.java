@@ -15,6 +15,7 @@ final class Reason {
     static String of(Throwable failure) {
         return switch (failure) {
             case ShutdownSignalException signal -> of(signal);
+            case CertificateLoginException refused -> String.valueOf(refused.getMessage());
             case AuthenticationFailureException refused -> "user or password refused";
             case PossibleAuthenticationFailureException lost ->
                 lost.getCause() instanceof ShutdownSignalException signal && signal.getReason() != null

@@ -65,6 +65,7 @@ record Refusal(int code, String reason) {
 
     private static @Nullable String remedy(Throwable failure) {
         return switch (failure) {
+            case CertificateLoginException refused -> refused.remedy();
             case AuthenticationFailureException refused ->
                 "Correct user and password in the broker's address, or the user on the broker. The user guest can"
                         + " only connect from the broker's own machine";
@@ -80,7 +81,7 @@ record Refusal(int code, String reason) {
                             || close.getReplyCode() == AMQP.INVALID_PATH) ->
                 "Correct the vhost in the broker's address, or create it on the broker and give the user permissions";
             case CertificateException untrusted ->
-                "Add the broker's certificate to the JVM's trust store. It must name the host";
+                "Add the broker's certificate to the JVM's trust store, or to your own. It must name the host";
             default -> null;
         };
     }

@@ -113,6 +113,8 @@ class RabbitAddressTest {
         "amqp://user:s3cret%E4@host, is not UTF-8",
         "amqp://user:s3cret@host/a/b, a slash that is not encoded",
         "amqp://user:s3cret@host?verify=s3cret, has an unknown parameter",
+        "amqps://user:s3cret@host?auth_mechanism=s3cret, must be plain or external",
+        "amqp://user:s3cret@host?auth_mechanism=external, a login by certificate needs TLS",
         "amqp://user:s3cret@host?heartbeat, has an unknown parameter",
         "amqp://user:s3cret@host?heartbeat=1&heartbeat=2, has an unknown parameter",
         "amqp://user:s3cret@host?heartbeat=s3cret, heartbeat in the broker's address must be from 1 to 3600",
@@ -166,7 +168,7 @@ class RabbitAddressTest {
 
     @Test
     void credentials_print_the_user_but_no_password() {
-        assertThat(new RabbitAddress.Credentials("shop", "s3cret"))
+        assertThat(new RabbitCredentials("shop", "s3cret"))
                 .asString()
                 .contains("shop")
                 .doesNotContain("s3cret");

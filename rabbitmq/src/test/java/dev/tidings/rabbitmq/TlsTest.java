@@ -84,6 +84,14 @@ class TlsTest {
         }
     }
 
+    @Test
+    void a_broker_without_login_by_certificate_is_told_to_enable_it() throws Exception {
+        try (var broker = started("localhost", tlsPort, "?auth_mechanism=external", trustingTheNode())) {
+            await().until(() -> !broker.conditions().isEmpty());
+            assertThat(broker.conditions().getFirst().remedy()).contains("rabbitmq_auth_mechanism_ssl");
+        }
+    }
+
     /** A TLS socket says goodbye before it closes, and so waits for a writing thread. */
     @Test
     void missed_heartbeats_end_publishes_that_hang_in_the_socket() throws Exception {
