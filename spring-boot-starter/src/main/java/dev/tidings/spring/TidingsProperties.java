@@ -65,8 +65,9 @@ record TidingsProperties(
     /**
      * Connection to RabbitMQ.
      *
-     * @param uri Address and credentials: 'amqp://user:password@host:5672/vhost', or 'amqps://' for TLS. Required.
-     *     Separate the nodes of a cluster with commas.
+     * @param uri Address and credentials: 'amqp://user:password@host:5672/vhost', or 'amqps://' for TLS. Separate
+     *     the nodes of a cluster with commas. Default: a RabbitConnectionDetails bean, else 'spring.rabbitmq.*'.
+     * @param sslBundle Name of the SSL bundle for 'tidings.broker.uri'. Default: the JVM's certificates.
      * @param topology Whether Tidings declares exchanges, queues and bindings ('declare'), only checks them ('verify')
      *     or does neither ('off').
      * @param existingQueues Queues that Tidings uses as they are, and never creates.
@@ -76,6 +77,7 @@ record TidingsProperties(
      */
     record Broker(
             @Nullable String uri,
+            @Nullable String sslBundle,
             @DefaultValue("declare") TopologyMode topology,
             @DefaultValue List<String> existingQueues,
             @DefaultValue List<String> existingExchanges,
@@ -99,7 +101,9 @@ record TidingsProperties(
 
         /** Returns the address. There is no default, because its password would end up in production. */
         RabbitAddress requiredAddress() {
-            if (uri == null || uri.isBlank()) throw new InvalidPropertyException(URI_KEY, "is not set", URI_REMEDY);
+            if (uri == null || uri.isBlank())
+                throw new InvalidPropertyException(
+                        URI_KEY, "is not set", URI_REMEDY + " Or set spring.rabbitmq.host and its credentials.");
             return parsed(uri);
         }
 

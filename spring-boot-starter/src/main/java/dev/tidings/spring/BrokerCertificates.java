@@ -1,0 +1,105 @@
+package dev.tidings.spring;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleKey;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslStoreBundle;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.StringUtils;
+
+/** The certificates for TLS to the broker. Each supplier returns the current ones, and has worked once at the start. */
+final class BrokerCertificates {
+
+    private static final Logger log = LoggerFactory.getLogger(BrokerCertificates.class);
+
+    private static final String SSL = "spring.rabbitmq.ssl";
+
+    private final ApplicationContext context;
+
+    BrokerCertificates(ApplicationContext context) {
+        this.context = context;
+    }
+
+    /** Returns null for the JVM's certificates. */
+    @Nullable
+    Supplier<SSLContext> of(SpringRabbitProperties.Ssl ssl) {
+        var bundle = ssl.bundle();
+        if (StringUtils.hasText(bundle)) return ofBundle(SSL + ".bundle", bundle);
+        if (!StringUtils.hasText(ssl.keyStore())
+                && !StringUtils.hasText(ssl.trustStore())
+                && !StringUtils.hasText(ssl.algorithm())) return null;
+        return tried(SSL, "Correct its stores, their passwords and its algorithm.", () -> ofStores(ssl));
+    }
+
+    /** @param key the property that names the bundle */
+    Supplier<SSLContext> ofBundle(String key, String name) {
+        var bundles = context.getBeanProvider(SslBundles.class).getIfAvailable();
+        List<String> names = bundles == null ? List.of() : bundles.getBundleNames();
+        if (bundles == null || !names.contains(name))
+            throw new InvalidPropertyException(
+                    key,
+                    "is '" + name + "', which does not exist",
+                    "Define it below spring.ssl.bundle" + (names.isEmpty() ? "." : ", or use one of " + names + "."));
+        // Without a handler, Boot warns that a reload has no effect.
+        bundles.addBundleUpdateHandler(
+                name, updated -> log.info("SSL bundle {} reloaded; the next connection to the broker uses it", name));
+        if (bundles.getBundle(name).getOptions().isSpecified())
+            log.warn(
+                    "the options of SSL bundle {} do not apply to the broker. Set jdk.tls.client.protocols and"
+                            + " jdk.tls.client.cipherSuites instead",
+                    name);
+        return tried(
+                key,
+                "Correct the bundle " + name + ".",
+                () -> bundles.getBundle(name).createSslContext());
+    }
+
+    void warnOfDisabledChecks(SpringRabbitProperties.Ssl ssl) {
+        if (!ssl.verifyHostname() || !ssl.validateServerCertificate())
+            log.warn("Tidings always checks the broker's certificate and its host name. It ignores"
+                    + " spring.rabbitmq.ssl.verify-hostname and spring.rabbitmq.ssl.validate-server-certificate");
+    }
+
+    private SSLContext ofStores(SpringRabbitProperties.Ssl ssl) {
+        var keys = store("key-store", ssl.keyStore(), ssl.keyStoreType(), ssl.keyStorePassword());
+        var trusted = store("trust-store", ssl.trustStore(), ssl.trustStoreType(), ssl.trustStorePassword());
+        var stores = SslStoreBundle.of(keys, ssl.keyStorePassword(), trusted);
+        return SslBundle.of(stores, SslBundleKey.NONE, null, ssl.algorithm()).createSslContext();
+    }
+
+    private @Nullable KeyStore store(String name, @Nullable String location, String type, @Nullable String password) {
+        if (!StringUtils.hasText(location)) return null;
+        try (var content = context.getResource(location).getInputStream()) {
+            var store = KeyStore.getInstance(type);
+            store.load(content, password == null ? null : password.toCharArray());
+            return store;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new InvalidPropertyException(
+                    SSL + "." + name,
+                    "cannot be read: " + e.getMessage(),
+                    "Begin it with file: or classpath:, and check " + name + "-password and " + name + "-type.");
+        }
+    }
+
+    private static Supplier<SSLContext> tried(String key, String remedy, Supplier<SSLContext> supplier) {
+        try {
+            var unused = supplier.get();
+            return supplier;
+        } catch (IllegalStateException | IllegalArgumentException e) {
+            // Only the class: an error about a key in PEM format can quote the key.
+            var cause = NestedExceptionUtils.getMostSpecificCause(e);
+            throw new InvalidPropertyException(
+                    key, "gives no SSLContext: " + cause.getClass().getName(), remedy);
+        }
+    }
+}
