@@ -13,6 +13,8 @@
 
   <properties>
     <tests.forks>3</tests.forks>
+    <!-- The version of Spring Boot 4. Jackson 3.2 needs newer annotations than Spring Boot 3.5 chooses. -->
+    <jackson.version>3.1.9</jackson.version>
   </properties>
 
   <dependencyManagement>
@@ -64,6 +66,11 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-rabbitmq</artifactId>
+    </dependency>
+    <!-- Direct, so that this version wins over that of tidings-json: Spring Boot 3.5 does not manage Jackson 3. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <!-- Used where there is a DataSource. -->
     <dependency>

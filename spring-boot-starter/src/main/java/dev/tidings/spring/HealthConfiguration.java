@@ -19,14 +19,6 @@ class HealthConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "tidingsHealthIndicator")
     TidingsHealthIndicator tidingsHealthIndicator(Tidings tidings, ObjectProvider<Store> store) {
-        var watched = store.getIfAvailable();
-        return new TidingsHealthIndicator(
-                        tidings::status,
-                        tidings::conditions,
-                        tidings::circuitBreakers,
-                        tidings::lateMessages,
-                        tidings::stuckHandlers,
-                        watched == null ? null : new CachedAttention(watched))
-                .withTicks(tidings::failingTicks);
+        return new TidingsHealthIndicator(TidingsHealth.of(tidings, store.getIfAvailable()));
     }
 }

@@ -3,10 +3,8 @@ package dev.tidings.spring;
 import dev.tidings.ConfigurationException;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.store.Store;
-import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -67,28 +65,11 @@ class StoreConfiguration {
     /** Keeps the application's Flyway out of the schema of Tidings. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(FlywayConfigurationCustomizer.class)
-    static class OwnSchema {
+    static class BesideFlyway {
 
-        /**
-         * The default schema of a role is the one with its own name. After the first start, this can be the schema of
-         * Tidings.
-         */
         @Bean
         FlywayConfigurationCustomizer tidingsKeepsItsSchema(TidingsProperties properties) {
-            var schema = properties.store().schema();
-            return flyway -> {
-                boolean isChosen = flyway.getDefaultSchema() != null || flyway.getSchemas().length > 0;
-                if (!isChosen && schema.equals(defaultSchema(flyway.getDataSource()))) flyway.defaultSchema("public");
-            };
-        }
-
-        private static @Nullable String defaultSchema(@Nullable DataSource dataSource) {
-            if (dataSource == null) return null;
-            try (var connection = dataSource.getConnection()) {
-                return connection.getSchema();
-            } catch (SQLException e) {
-                return null; // Flyway reports it
-            }
+            return new OwnSchema(properties.store().schema())::keepOut;
         }
     }
 

@@ -77,7 +77,7 @@ record StoreTables(
             return " The migration at this start went to another database or schema: see spring.flyway.url.";
         return " Or create them at startup: "
                 + (wanted
-                        ? "add Flyway (spring-boot-starter-flyway and flyway-database-postgresql)."
+                        ? "add Flyway (" + BootVersion.IN_USE.flywayDependencies() + ")."
                         : "set tidings.store.migrate to true.")
                 + " If they are in another schema, set tidings.store.schema.";
     }

@@ -54,7 +54,13 @@ import org.springframework.util.StringUtils;
             "org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration",
             "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
             "org.springframework.boot.opentelemetry.autoconfigure.OpenTelemetrySdkAutoConfiguration",
-            "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration"
+            "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
+            // The same in Spring Boot 3.5.
+            "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+            "org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration",
+            "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.opentelemetry.OpenTelemetryAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
         })
 @ConditionalOnBooleanProperty(name = "tidings.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(TidingsProperties.class)
@@ -66,6 +72,7 @@ import org.springframework.util.StringUtils;
     CorrelationConfiguration.class,
     RequesterConfiguration.class,
     HealthConfiguration.class,
+    Boot3Beans.class,
     MetricsConfiguration.class,
     TracingConfiguration.class,
     ActuatorConfiguration.class,
@@ -228,7 +235,7 @@ public final class TidingsAutoConfiguration {
         throw new InvalidPropertyException(
                 "tidings.store.enabled",
                 "is true and the application has a DataSource, but Tidings has no outbox and no inbox",
-                "They need Spring Boot 4, spring-jdbc, tidings-postgres and a PlatformTransactionManager. An"
+                "They need spring-jdbc, tidings-postgres and a PlatformTransactionManager. An"
                         + " auto-configuration that defines the DataSource must run before TidingsAutoConfiguration."
                         + " Or set the property to false: events then leave before the commit, and can take effect twice.");
     }

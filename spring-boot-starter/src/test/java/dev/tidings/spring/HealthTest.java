@@ -24,13 +24,13 @@ class HealthTest {
 
     @Test
     void an_open_circuit_breaker_shows_attention_and_its_queue() {
-        var health = new TidingsHealthIndicator(
+        var health = new TidingsHealthIndicator(new TidingsHealth(
                         () -> new BrokerStatus.Connected("here"),
                         List::of,
                         () -> Map.of("mails.queue", CircuitBreaker.State.OPEN),
                         Map::of,
                         Map::of,
-                        null)
+                        null))
                 .health();
 
         assertThat(health.getStatus()).isEqualTo(TidingsHealthIndicator.ATTENTION);
@@ -40,13 +40,13 @@ class HealthTest {
 
     @Test
     void late_messages_show_attention_and_their_age() {
-        var health = new TidingsHealthIndicator(
+        var health = new TidingsHealthIndicator(new TidingsHealth(
                         () -> new BrokerStatus.Connected("here"),
                         List::of,
                         Map::of,
                         () -> Map.of("mails.queue", Duration.ofSeconds(45)),
                         Map::of,
-                        null)
+                        null))
                 .health();
 
         assertThat(health.getStatus()).isEqualTo(TidingsHealthIndicator.ATTENTION);
@@ -135,7 +135,8 @@ class HealthTest {
     }
 
     private static Health of(BrokerStatus status, BrokerCondition... refused) {
-        return new TidingsHealthIndicator(() -> status, () -> List.of(refused), Map::of, Map::of, Map::of, null)
+        return new TidingsHealthIndicator(
+                        new TidingsHealth(() -> status, () -> List.of(refused), Map::of, Map::of, Map::of, null))
                 .health();
     }
 

@@ -48,13 +48,13 @@ class ReleasedHealthTest {
                                             content_type, correlation_id, body, held_until, reason)
                 values (3, nextval('tidings.outbox_id_3'), true, 'ship.events', 'ship.sighted', 'm', 'urn:test',
                         'ship.sighted', now(), 'application/json', 'c', '', now() + interval '1 hour', 'refused')""");
-            var indicator = new TidingsHealthIndicator(
+            var indicator = new TidingsHealthIndicator(new TidingsHealth(
                     () -> new BrokerStatus.Connected("here"),
                     () -> List.of(new BrokerCondition("queue mails", "refused", "Grant the right")),
                     () -> Map.of("mails", CircuitBreaker.State.OPEN),
                     () -> Map.of("mails", Duration.ofMinutes(1)),
                     Map::of,
-                    new CachedAttention(context.getBean(Store.class)));
+                    new CachedAttention(context.getBean(Store.class))));
             add(
                     "work waits",
                     await().until(
@@ -66,7 +66,8 @@ class ReleasedHealthTest {
     }
 
     private static Health of(BrokerStatus status) {
-        return new TidingsHealthIndicator(() -> status, List::of, Map::of, Map::of, Map::of, null).health();
+        return new TidingsHealthIndicator(new TidingsHealth(() -> status, List::of, Map::of, Map::of, Map::of, null))
+                .health();
     }
 
     private void add(String situation, Health health) {
