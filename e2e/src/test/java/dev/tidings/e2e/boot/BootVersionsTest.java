@@ -1,0 +1,184 @@
+package dev.tidings.e2e.boot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.testkit.rabbit.RabbitNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/**
+ * One application with JPA, Flyway, Actuator and Spring AMQP on each supported version of Spring Boot, with the
+ * dependencies that this version chooses. Its sources are in {@code src/test/resources/boot-versions}.
+ */
+@Tag("rabbitmq")
+@Tag("faults")
+class BootVersionsTest {
+
+    private static final String WITNESS = "witness.queue";
+
+    @TempDir
+    static Path directory;
+
+    private static UserProjects projects;
+    private static EmbeddedDatabase server;
+
+    private final RabbitNode node = RabbitNode.shared();
+
+    @BeforeAll
+    static void resolveAndStartTheDatabase() throws Exception {
+        var all = new ArrayList<>(Boot.SUPPORTED);
+        all.add(Boot.OLD_ANNOTATIONS);
+        projects = new UserProjects(all);
+        server = EmbeddedDatabase.at(directory)
+                .programs(SharedPrograms.POSTGRESQL)
+                .port(0)
+                .start();
+    }
+
+    @AfterAll
+    static void endTheDatabase() {
+        if (server != null) server.close();
+    }
+
+    /** One test for all steps, because the start of the application takes most of the time. */
+    @ParameterizedTest
+    @FieldSource("dev.tidings.e2e.boot.Boot#SUPPORTED")
+    void a_rollback_publishes_nothing_and_a_duplicate_takes_effect_once(Boot boot) throws Exception {
+        var name = "boot_" + boot.name().replace('.', '_');
+        var url = server.jdbcUrl().replaceFirst("/[^/]+$", "/" + name);
+        database(server.jdbcUrl()).sql("create database " + name).update();
+        var database = database(url);
+        database.sql("create schema tidings").update(); // as after a first start: now the role's default schema
+        node.ctl("eval", """
+                rabbit_vhost:add(<<"%1$s">>, <<"test">>),
+                rabbit_auth_backend_internal:set_permissions(
+                    <<"guest">>, <<"%1$s">>, <<".*">>, <<".*">>, <<".*">>, <<"test">>).""".formatted(name));
+        var factory = new ConnectionFactory();
+        factory.setUri(node.uri() + "/" + name);
+
+        try (var application = start(boot, name, url);
+                var connection = factory.newConnection()) {
+            application.awaitStart();
+            await().ignoreExceptions().until(() -> connection.createChannel().consumerCount("shipping.queue") > 0);
+            var channel = connection.createChannel();
+            channel.queueDeclare(WITNESS, false, true, false, null);
+            channel.queueBind(WITNESS, "order.events", "#");
+
+            onlyTheCommittedOrderLeaves(application, database, channel);
+            aDuplicateTakesEffectOnce(database, channel);
+            healthAndMetricsShowTidings(application);
+            theMigrationsOfTheApplicationRanFirstInTheirOwnSchema(database);
+            assertThat(application.log())
+                    .contains("v" + boot.version(), "The database refuses the login")
+                    .containsSubsequence("user or password refused", "With connection details: Connected")
+                    .doesNotContain("is not tested with this Tidings");
+        }
+    }
+
+    @Test
+    void with_old_annotations_of_jackson_the_start_names_the_dependency_to_add() throws Exception {
+        try (var application = start(Boot.OLD_ANNOTATIONS, "/", server.jdbcUrl())) {
+            application.awaitEnd();
+
+            assertThat(application.log())
+                    .contains("APPLICATION FAILED TO START", "Add com.fasterxml.jackson.core:jackson-annotations:2.21");
+        }
+    }
+
+    private static void onlyTheCommittedOrderLeaves(
+            RunningApplication application, JdbcClient database, Channel channel) throws Exception {
+        assertThat(application.post("/orders/unicorn", "first").statusCode()).isEqualTo(500);
+        var response = application.post("/orders/book", "second");
+
+        assertThat(response.headers().firstValue("X-Correlation-Id")).hasValue("second");
+        await().until(() -> !texts(database, "select item from shipment").isEmpty()
+                && texts(database, "select id from tidings.outbox").isEmpty());
+        assertThat(channel.messageCount(WITNESS)).isEqualTo(1);
+        assertThat(texts(database, "select item from placed_order")).containsExactly("book");
+    }
+
+    /** The copy has a header that is too deep for the client, so it also tests Tidings' use of that client's internals. */
+    private static void aDuplicateTakesEffectOnce(JdbcClient database, Channel channel) throws Exception {
+        var original = await().until(() -> channel.basicGet(WITNESS, true), Objects::nonNull);
+        Map<String, Object> headers = Map.of("end", "here");
+        for (int i = 0; i < 40; i++) headers = Map.of("inner", headers);
+
+        channel.basicPublish(
+                "",
+                "shipping.queue",
+                original.getProps().builder().headers(headers).build(),
+                original.getBody());
+        channel.basicPublish("", "shipping.queue", null, "no event".getBytes(UTF_8));
+
+        // The queue has one handler, so the copy is done when the message after it is parked.
+        await().until(() -> !texts(database, "select 1 from tidings.unhandled").isEmpty());
+        assertThat(texts(database, "select item || ' ' || correlation from shipment"))
+                .containsExactly("book second");
+    }
+
+    private static void healthAndMetricsShowTidings(RunningApplication application) throws Exception {
+        var health = await().until(
+                        () -> application.get("/actuator/health"),
+                        whole -> whole.at("/components/tidings/details").has("deadLetters"));
+
+        assertThat(health.at("/status").asString()).isEqualTo("ATTENTION");
+        assertThat(health.at("/components/tidings/details/broker").asString()).startsWith("RabbitMQ");
+        await().until(() -> application
+                        .get("/actuator/metrics/tidings.inbox.duplicates")
+                        .at("/measurements/0/value")
+                        .asDouble(0)
+                == 1);
+    }
+
+    private static void theMigrationsOfTheApplicationRanFirstInTheirOwnSchema(JdbcClient database) {
+        assertThat(texts(database, "select had_outbox::text from public.at_migration"))
+                .containsExactly("false");
+        assertThat(texts(database, "select version from tidings.tidings_schema_history"))
+                .contains("1", "17");
+    }
+
+    private RunningApplication start(Boot boot, String vhost, String url) throws Exception {
+        return new RunningApplication(
+                projects.directoryOf(boot),
+                projects.build(boot),
+                Map.of(
+                        "spring.rabbitmq.host",
+                        "127.0.0.1",
+                        "spring.rabbitmq.port",
+                        node.port(),
+                        "spring.rabbitmq.virtual-host",
+                        vhost,
+                        "spring.datasource.url",
+                        url,
+                        "spring.datasource.username",
+                        server.user(),
+                        "spring.datasource.password",
+                        server.password()));
+    }
+
+    private static JdbcClient database(String url) {
+        return JdbcClient.create(new DriverManagerDataSource(url, server.user(), server.password()));
+    }
+
+    private static List<String> texts(JdbcClient database, String query) {
+        return database.sql(query).query((row, number) -> row.getString(1)).list();
+    }
+}
