@@ -53,6 +53,18 @@ public interface MessageFormat {
     Message<?> decode(IncomingMessage incoming, MessageTypes types);
 
     /**
+     * Returns the data of a message as it was written: no upcaster runs, and personal data stays encrypted. The caller has
+     * {@linkplain #decode decoded} the attributes. An empty body is a message without data.
+     *
+     * @throws InvalidMessageException if the data is malformed
+     * @throws ConfigurationException if this format does not support handlers for patterns
+     */
+    default String rawData(IncomingMessage incoming) {
+        throw new ConfigurationException(getClass().getName() + " does not return undecoded data. Remove onPattern(…)"
+                + " from the subscription " + incoming.queue() + ", or use another format.");
+    }
+
+    /**
      * Writes data without attributes, for a database.
      *
      * @throws IllegalArgumentException if {@link #decodeData} would refuse the result, or would return other data

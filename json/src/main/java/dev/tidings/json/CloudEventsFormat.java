@@ -122,6 +122,22 @@ final class CloudEventsFormat implements MessageFormat {
     }
 
     @Override
+    public String rawData(IncomingMessage incoming) {
+        if (incoming.body().length == 0) return DataText.NONE;
+        requireReadable(incoming);
+        var body = Utf8.of(incoming);
+        try (var parser = parser(body)) {
+            try {
+                return BinaryMode.attributesOf(incoming.properties()) == null
+                        ? DataText.member(parser, body)
+                        : DataText.whole(parser, body);
+            } catch (JacksonException e) {
+                throw Refusals.unreadable(e, parser, limits);
+            }
+        }
+    }
+
+    @Override
     public String encodeData(Record data) {
         var text = binding.text(data);
         readBack.requireStored(data, text, binding.encrypts());

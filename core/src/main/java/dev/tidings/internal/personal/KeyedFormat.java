@@ -135,6 +135,11 @@ public final class KeyedFormat implements MessageFormat {
     }
 
     @Override
+    public String rawData(IncomingMessage incoming) {
+        return format.rawData(incoming);
+    }
+
+    @Override
     public String encodeData(Record data) {
         return toWrite(data.getClass()).encodeData(data);
     }

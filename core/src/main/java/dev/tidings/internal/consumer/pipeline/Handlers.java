@@ -2,20 +2,25 @@ package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
+import dev.tidings.RawData;
+import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers of one queue, by the record that each handles. Immutable. */
+/** The handlers of one queue, by the record or the pattern that each handles. Immutable. */
 public final class Handlers {
 
     private final Map<Class<?>, Handling.Bound> byRecord;
+    private final Map<RoutePattern, Handling.Bound> byPattern;
 
-    private Handlers(Map<Class<?>, Handling.Bound> byRecord) {
+    private Handlers(Map<Class<?>, Handling.Bound> byRecord, Map<RoutePattern, Handling.Bound> byPattern) {
         this.byRecord = Map.copyOf(byRecord);
+        this.byPattern = byPattern;
     }
 
     /**
@@ -35,12 +40,22 @@ public final class Handlers {
                             + known.dataClass().getName()
                             + ": one for the record and one for its sealed interface. Remove one.");
         });
-        return new Handlers(handlers);
+        return new Handlers(handlers, Map.of());
+    }
+
+    /** Returns these handlers together with those for patterns. */
+    public Handlers and(PatternHandlings patterns, MessageFormat format) {
+        var bound = new LinkedHashMap<>(byPattern);
+        patterns.byPattern().forEach((pattern, handling) -> bound.put(pattern, handling.with(null, format)));
+        return new Handlers(byRecord, bound);
     }
 
     Handling.Bound of(Message<?> message) {
         var bound = byRecord.get(message.data().getClass());
-        if (bound == null) throw new IllegalStateException("the format read a type that has no handler: " + message);
-        return bound;
+        if (bound != null) return bound;
+        if (message.data() instanceof RawData raw)
+            for (var each : byPattern.entrySet())
+                if (each.getKey().matches(raw.exchange(), raw.routingKey(), message.type())) return each.getValue();
+        throw new IllegalStateException("the format read a type that has no handler: " + message);
     }
 }

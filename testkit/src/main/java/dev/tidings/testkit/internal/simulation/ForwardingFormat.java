@@ -39,6 +39,11 @@ public abstract class ForwardingFormat implements MessageFormat {
     }
 
     @Override
+    public String rawData(IncomingMessage incoming) {
+        return format.rawData(incoming);
+    }
+
+    @Override
     public String encodeData(Record data) {
         return format.encodeData(data);
     }
