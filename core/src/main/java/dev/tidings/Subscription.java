@@ -38,6 +38,20 @@ public interface Subscription {
     <T> Subscription on(Class<T> type, MessageHandler<? super T> handler);
 
     /**
+     * Adds a handler for all messages of an exchange whose routing key matches a pattern, as for an audit log. It gets
+     * their attributes and their undecoded data. Inbox, retries and order apply as to any handler.
+     *
+     * <p>If the type of a message has a handler here, only that one runs.
+     *
+     * @param exchange such as {@code user.events}
+     * @param pattern words with dots between them; {@code *} matches one word, and {@code #} any number of words
+     * @throws ConfigurationException if the pattern is invalid, or if a message could match two patterns here
+     */
+    default Subscription onPattern(String exchange, String pattern, MessageHandler<RawData> handler) {
+        return QueueSubscription.from(this).onPattern(exchange, pattern, handler);
+    }
+
+    /**
      * Adds a handler for a command. Its reply goes to the sender when the handler's transaction commits. Needs a store.
      *
      * <p>If a saga sends the command, the handler runs once for each step: Tidings stores the reply, and sends it again

@@ -82,6 +82,33 @@ class CanPublishTest {
         assertThat(told.out()).contains("bell.rung 1.1.0 breaks no subscriber");
     }
 
+    @Test
+    void a_handler_of_a_pattern_reads_each_version(Parts parts) throws SQLException {
+        var town = town(parts);
+        var store = PostgresStore.of(parts.dataSource(), town.schema());
+        try (var tidings = Tidings.builder()
+                .source("urn:town")
+                .broker(InMemoryBroker.create().connect())
+                .store(store)
+                .format(CloudEventsJson.format())
+                .announceContracts(new RecordContracts())
+                .subscribe(Subscription.of("audit.queue").onPattern("bell.events", "#", (message, tx) -> {}))
+                .subscribe(Subscription.of("casting.queue").onPattern("bell.events", "*.cast", (message, tx) -> {}))
+                .subscribe(Subscription.of("clock.queue")
+                        .on(BellRung.class, (message, tx) -> {})
+                        .onPattern("bell.events", "#", (message, tx) -> {}))
+                .build()) {
+            tidings.start();
+            await().until(() -> !store.announcements().list().isEmpty());
+        }
+
+        assertThat(ask(town).out())
+                .containsPattern("audit.queue .* any +fine")
+                .containsPattern("clock.queue .* breaks")
+                .doesNotContainPattern("clock.queue .* fine")
+                .doesNotContain("casting.queue");
+    }
+
     /** Starts the town's service, waits for its announcement, and returns it. */
     private static Tidings started(PostgresStore store, Class<? extends Record> reads, String version) {
         var tidings = Tidings.builder()

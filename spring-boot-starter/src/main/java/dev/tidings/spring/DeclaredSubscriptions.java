@@ -2,6 +2,7 @@ package dev.tidings.spring;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.MessageHandler;
+import dev.tidings.RawData;
 import dev.tidings.Subscription;
 import dev.tidings.spi.MessageTypes;
 import java.util.ArrayList;
@@ -24,9 +25,25 @@ final class DeclaredSubscriptions {
         var annotation = method.annotation();
         var queue = queueOf(method, placeholders.apply(annotation.queue()));
         if (annotation.broadcast()) queue = queue.broadcast(new Announcement(events, queue.queue()));
-        claim(queue.queue(), method.type(), method);
-        put(on(queue, method.type(), method));
+        if (method.type() == RawData.class) {
+            addPatterns(queue, method, placeholders);
+        } else {
+            claim(queue.queue(), method.type(), method);
+            put(on(queue, method.type(), method));
+        }
         if (annotation.concurrency() != 0) lowerConcurrency(queue.queue(), annotation.concurrency());
+    }
+
+    @SuppressWarnings("unchecked") // the method takes RawData
+    private void addPatterns(Subscription queue, SubscribeMethod method, UnaryOperator<String> placeholders) {
+        var handler = (MessageHandler<RawData>) (MessageHandler<?>) method;
+        var pattern = placeholders.apply(method.annotation().pattern());
+        try {
+            for (var exchange : method.annotation().exchange())
+                put(queue.onPattern(placeholders.apply(exchange), pattern, handler));
+        } catch (ConfigurationException e) {
+            throw new ConfigurationException("@Subscribe method " + method + ": " + e.getMessage(), e);
+        }
     }
 
     /** @param beanName names the bean in the error if another handler takes the same type */

@@ -52,4 +52,16 @@ public @interface Subscribe {
      * a queue must agree.
      */
     boolean broadcast() default false;
+
+    /**
+     * The exchanges for a method that takes {@link dev.tidings.RawData}, such as {@code user.events}. See
+     * {@link dev.tidings.Subscription#onPattern}. <code>${placeholders}</code> are resolved.
+     */
+    String[] exchange() default {};
+
+    /**
+     * The routing keys for a method that takes {@link dev.tidings.RawData}, such as {@code user.*}, or {@code #} for all.
+     * <code>${placeholders}</code> are resolved.
+     */
+    String pattern() default "";
 }

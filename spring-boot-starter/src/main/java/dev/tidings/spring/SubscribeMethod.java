@@ -3,6 +3,7 @@ package dev.tidings.spring;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.RawData;
 import dev.tidings.Transaction;
 import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.spi.MessageTypes;
@@ -55,6 +56,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
                 .map(SubscribeMethod::argument)
                 .toList();
         this.type = handledType();
+        requirePatternFits();
     }
 
     /** @throws ConfigurationException if the method cannot handle messages */
@@ -72,7 +74,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
         return beanName.equals(bean);
     }
 
-    /** Returns a record, or a sealed interface of records. */
+    /** Returns a record, a sealed interface of records, or {@link RawData}. */
     Class<?> type() {
         return type;
     }
@@ -141,6 +143,17 @@ final class SubscribeMethod implements MessageHandler<Object> {
                     + " use REQUIRED");
     }
 
+    private void requirePatternFits() {
+        boolean hasExchange = annotation().exchange().length > 0;
+        boolean hasPattern = !annotation().pattern().isEmpty();
+        if (type == RawData.class && !(hasExchange && hasPattern))
+            throw invalid("takes RawData; say which messages it gets, such as exchange = \"user.events\","
+                    + " pattern = \"user.*\"");
+        if (type != RawData.class && (hasExchange || hasPattern))
+            throw invalid("has an exchange or a pattern; it must take a Message<RawData>. A record names its exchange"
+                    + " in @EventType");
+    }
+
     private Class<?> handledType() {
         Class<?> found = null;
         for (int i = 0; i < arguments.size(); i++) {
@@ -157,6 +170,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
         var parameter = ResolvableType.forMethodParameter(method, index, beanClass);
         var declared = arguments.get(index) == Argument.MESSAGE ? parameter.getGeneric(0) : parameter;
         var resolved = declared.resolve();
+        if (resolved == RawData.class) return resolved;
         if (resolved == null || !(resolved.isRecord() || resolved.isSealed()))
             throw invalid("cannot take " + parameter + "; a parameter must be a record with @EventType or @CommandType,"
                     + " a sealed interface of such records, a Message of one, or the Transaction"

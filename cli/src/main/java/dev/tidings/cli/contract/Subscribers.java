@@ -5,7 +5,9 @@ import static java.util.Comparator.comparing;
 import dev.tidings.cli.text.Table;
 import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.Readability;
+import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.postgres.StoreInspection;
+import dev.tidings.spi.store.Announcements.Announcement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -68,6 +70,8 @@ final class Subscribers {
         for (var store : stores) {
             var announcements = store.announcements().list();
             for (var each : announcements) {
+                if (readsUndecoded(each, published, announcements))
+                    all.add(new Subscriber(each.queue(), store.schema(), each.version(), new Readability.Fine()));
                 if (!each.type().equals(published.type())) continue;
                 var readability = Readability.of(published, each.contract(), versions);
                 all.add(new Subscriber(each.queue(), store.schema(), each.version(), readability));
@@ -79,6 +83,18 @@ final class Subscribers {
         if (bound != null) addUnknown(all, bound);
         all.sort(comparing(Subscriber::queue).thenComparing(Subscriber::service).thenComparing(Subscriber::reads));
         return new Subscribers(all.stream().distinct().toList(), perhapsOutdated);
+    }
+
+    /** Returns whether a handler of a pattern gets the messages, because their type has no handler beside it. */
+    private static boolean readsUndecoded(Announcement announced, Contract published, List<Announcement> all) {
+        var pattern = RoutePattern.announcedAs(announced.type());
+        return pattern != null
+                && !published.exchange().isEmpty()
+                && pattern.matches(published.exchange(), published.routingKey(), published.type())
+                && all.stream()
+                        .noneMatch(other -> other.application().equals(announced.application())
+                                && other.queue().equals(announced.queue())
+                                && other.type().equals(published.type()));
     }
 
     /**

@@ -18,6 +18,7 @@ import dev.tidings.internal.consumer.intake.BareMessages;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.Postponement;
+import dev.tidings.internal.consumer.intake.RawMessages;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.AttemptReport;
 import dev.tidings.internal.consumer.pipeline.BatchRunner;
@@ -52,7 +53,8 @@ final class ConsumerFactory {
 
         // intake
         var bare = BareMessages.of(subscription, subscription.bareRules(), parts.format(), environment);
-        var reader = new MessageReader(parts.format(), types, parts.limits(), bare);
+        var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
+        var reader = new MessageReader(parts.format(), types, parts.limits(), bare, raw);
         var returns = unhandled == null
                 ? null
                 : new ReturnReader(subscription, unhandled.returns(), reader, gates, environment);
@@ -63,7 +65,8 @@ final class ConsumerFactory {
                 : new Postponement(subscription.isBlocking(), once, unhandled.messages());
 
         // pipeline
-        var handlers = Handlers.of(queue, subscription.handlings(), parts.answers(), parts.format());
+        var handlers = Handlers.of(queue, subscription.handlings(), parts.answers(), parts.format())
+                .and(subscription.patternHandlings(), parts.format());
         var calls = callsOf(queue, subscription.timeout());
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing());
         var report = new AttemptReport(queue, parts.listeners(), environment);
@@ -81,7 +84,14 @@ final class ConsumerFactory {
                 : new RetryingSink(broadcast, gates.stopping(), Listeners.NONE); // there is no dead letter to report
 
         var processor = new MessageProcessor(
-                gates, type -> types.named(type) != null, runner, report, classifier, failures, returns, postponement);
+                gates,
+                type -> raw != null || types.named(type) != null,
+                runner,
+                report,
+                classifier,
+                failures,
+                returns,
+                postponement);
         return new QueueConsumer(
                 subscription,
                 parts.broker(),

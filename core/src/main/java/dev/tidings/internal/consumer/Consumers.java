@@ -136,6 +136,8 @@ public final class Consumers {
         topology = topology.queue(subscription.deadLetterQueue());
         for (var type : subscription.types().all())
             if (type.isBound()) topology = topology.bind(type.exchange(), type.routingKey(), subscription.queue());
+        for (var each : subscription.patterns())
+            topology = topology.bind(each.exchange(), each.pattern(), subscription.queue());
         return topology;
     }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,14 +117,22 @@ public final class ContractAnnouncer {
     /** Sorts the types, so that all instances of a version get the same name and write their rows in the same order. */
     private void describe() {
         reads = subscriptions.stream()
-                .flatMap(subscription -> MessageTypes.of(subscription.handled()).all().stream()
-                        .map(type -> reading(subscription.queue(), type)))
+                .flatMap(this::readings)
                 .sorted(Comparator.comparing(Reading::queue).thenComparing(Reading::type))
                 .toList();
         var all = reads.stream()
                 .map(each -> String.join("\n", each.queue, each.type, each.version, each.contract))
                 .collect(Collectors.joining("\n"));
         application = source + " " + UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A handler of a pattern reads each version, so it has no contract. */
+    private Stream<Reading> readings(Subscription subscription) {
+        var queue = subscription.queue();
+        return Stream.concat(
+                MessageTypes.of(subscription.handled()).all().stream().map(type -> reading(queue, type)),
+                QueueSubscription.from(subscription).patterns().stream()
+                        .map(pattern -> new Reading(queue, pattern.announced(), "any", "")));
     }
 
     /** Leaves the contract empty if the type cannot be described. Publishers then see that it is unknown. */

@@ -11,11 +11,14 @@ import dev.tidings.Correlation;
 import dev.tidings.MessageHandler;
 import dev.tidings.Ordering;
 import dev.tidings.Place;
+import dev.tidings.RawData;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.BareRules;
+import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.internal.consumer.pipeline.Handling;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
+import dev.tidings.internal.consumer.pipeline.PatternHandlings;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
 import java.time.Duration;
@@ -43,6 +46,7 @@ public final class QueueSubscription implements Subscription {
 
     private final String queue;
     private final Map<Class<?>, Handling> handlers;
+    private final PatternHandlings patterns;
     private final Settings settings;
     private final Reach reach;
 
@@ -122,10 +126,12 @@ public final class QueueSubscription implements Subscription {
         }
     }
 
-    private QueueSubscription(String queue, Map<Class<?>, Handling> handlers, Settings settings, Reach reach) {
+    private QueueSubscription(
+            String queue, Map<Class<?>, Handling> handlers, PatternHandlings patterns, Settings settings, Reach reach) {
         this.reach = reach;
         this.queue = queue;
         this.handlers = Map.copyOf(handlers);
+        this.patterns = patterns;
         this.settings = settings;
         if (!Correlation.isValidId(queue) || queue.length() > LONGEST_QUEUE_NAME || queue.startsWith("amq."))
             throw new ConfigurationException("Invalid queue name '" + queue + "'. Use up to " + LONGEST_QUEUE_NAME
@@ -165,7 +171,7 @@ public final class QueueSubscription implements Subscription {
 
     /** @throws ConfigurationException if the queue name is invalid */
     public static QueueSubscription of(String queue) {
-        return new QueueSubscription(queue, Map.of(), Settings.DEFAULT, Reach.DEFAULT);
+        return new QueueSubscription(queue, Map.of(), PatternHandlings.NONE, Settings.DEFAULT, Reach.DEFAULT);
     }
 
     /** @throws IllegalArgumentException if an application has implemented the interface */
@@ -193,11 +199,26 @@ public final class QueueSubscription implements Subscription {
         return with(command, Handling.answeringBy(command, intent, requireNonNull(handler, "handler")));
     }
 
+    @Override
+    public QueueSubscription onPattern(String exchange, String pattern, MessageHandler<RawData> handler) {
+        var handling = Handling.by(requireNonNull(handler, "handler"));
+        var more = patterns.with(queue, RoutePattern.of(queue, exchange, pattern), handling);
+        return new QueueSubscription(queue, handlers, more, settings, reach);
+    }
+
+    PatternHandlings patternHandlings() {
+        return patterns;
+    }
+
+    Set<RoutePattern> patterns() {
+        return patterns.patterns();
+    }
+
     private QueueSubscription with(Class<?> type, Handling handling) {
         if (handlers.containsKey(type)) throw invalid(type.getName() + " has two handlers. Remove one.");
         var more = new LinkedHashMap<>(handlers);
         more.put(type, handling);
-        return new QueueSubscription(queue, more, settings, reach);
+        return new QueueSubscription(queue, more, patterns, settings, reach);
     }
 
     @Override
@@ -261,17 +282,17 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public QueueSubscription broadcast() {
-        return new QueueSubscription(queue, handlers, settings, reach.broadcast(Set.of()));
+        return new QueueSubscription(queue, handlers, patterns, settings, reach.broadcast(Set.of()));
     }
 
     @Override
     public QueueSubscription broadcast(Runnable whenMissed) {
-        return new QueueSubscription(queue, handlers, settings, reach.broadcast(Set.of(whenMissed)));
+        return new QueueSubscription(queue, handlers, patterns, settings, reach.broadcast(Set.of(whenMissed)));
     }
 
     @Override
     public QueueSubscription allowReplyTo(String... addresses) {
-        return new QueueSubscription(queue, handlers, settings, reach.replyingTo(List.of(addresses)));
+        return new QueueSubscription(queue, handlers, patterns, settings, reach.replyingTo(List.of(addresses)));
     }
 
     Reach reach() {
@@ -286,7 +307,7 @@ public final class QueueSubscription implements Subscription {
     public QueueSubscription around(UnaryOperator<MessageHandler<?>> wrapping) {
         var wrapped = new LinkedHashMap<Class<?>, Handling>();
         handlers.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping)));
-        return new QueueSubscription(queue, wrapped, settings, reach);
+        return new QueueSubscription(queue, wrapped, patterns.around(wrapping), settings, reach);
     }
 
     @Override
@@ -310,7 +331,7 @@ public final class QueueSubscription implements Subscription {
     }
 
     private QueueSubscription with(Settings other) {
-        return new QueueSubscription(queue, handlers, other, reach);
+        return new QueueSubscription(queue, handlers, patterns, other, reach);
     }
 
     @Override
@@ -320,7 +341,12 @@ public final class QueueSubscription implements Subscription {
         var second = from(other);
         var both = this;
         for (var entry : second.handlers.entrySet()) both = both.with(entry.getKey(), entry.getValue());
-        return new QueueSubscription(queue, both.handlers, merged(second.settings), reach.and(second.reach, queue));
+        return new QueueSubscription(
+                queue,
+                both.handlers,
+                patterns.and(queue, second.patterns),
+                merged(second.settings),
+                reach.and(second.reach, queue));
     }
 
     private Settings merged(Settings other) {

@@ -26,15 +26,25 @@ public final class MessageReader {
     private final MessageTypes types;
     private final Limits limits;
     private final @Nullable BareMessages bare;
+    private final @Nullable RawMessages raw;
 
     /** @param types that have a handler */
     public MessageReader(MessageFormat format, MessageTypes types, Limits limits) {
-        this(format, types, limits, null);
+        this(format, types, limits, null, null);
     }
 
-    /** @param bare null if the queue has no bare messages */
-    public MessageReader(MessageFormat format, MessageTypes types, Limits limits, @Nullable BareMessages bare) {
+    /**
+     * @param bare null if the queue has no bare messages
+     * @param raw null if the queue has no handler for a pattern
+     */
+    public MessageReader(
+            MessageFormat format,
+            MessageTypes types,
+            Limits limits,
+            @Nullable BareMessages bare,
+            @Nullable RawMessages raw) {
         this.bare = bare;
+        this.raw = raw;
         this.format = format;
         this.types = types;
         this.limits = limits;
@@ -77,7 +87,8 @@ public final class MessageReader {
             var message = keys.during(() -> format.decode(incoming, types));
             return new Content(message, null, !keys.isEmpty());
         } catch (UnknownTypeException e) {
-            return new Content(e.envelope(), e);
+            var undecoded = raw == null ? null : raw.read(incoming, e.envelope());
+            return undecoded == null ? new Content(e.envelope(), e) : new Content(undecoded, null);
         } catch (InvalidMessageException e) {
             throw e;
         } catch (RuntimeException | Error e) { // thrown by a record's constructor, for example
