@@ -12,6 +12,7 @@ import dev.tidings.internal.background.KeepAlive;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
 import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.monitoring.AgeBudgets;
@@ -123,7 +124,8 @@ public final class Tidings implements AutoCloseable {
         var store = builder.store;
         this.store = store;
         this.format = KeyedFormat.of(plain, store == null ? null : store.personalKeys(), builder.masterKeys, types);
-        this.messaging = Messaging.of(source, this.broker, format, types, builder.tracing, environment);
+        var interception = builder.interception.with(builder.tracing, builder.chosenTransactions());
+        this.messaging = Messaging.of(source, this.broker, format, types, builder.tracing, interception, environment);
         this.relay = store == null
                 ? null
                 : Relay.of(
@@ -175,7 +177,8 @@ public final class Tidings implements AutoCloseable {
         var horizon = new Horizon(kept, environment);
         return SagaEngine.of(
                 builder.sagas,
-                new SagaEngine.Parts(kept.sagaStore(), horizon, format, unitOfWork, source, watch, environment));
+                new SagaEngine.Parts(
+                        kept.sagaStore(), kept.answers(), horizon, format, unitOfWork, source, watch, environment));
     }
 
     /** Returns a builder. It needs at least a source, a broker and a format. */
@@ -527,6 +530,7 @@ public final class Tidings implements AutoCloseable {
         private final List<TidingsListener> listeners = new ArrayList<>();
         private List<String> masterKeys = List.of();
         private MessageTracing tracing = MessageTracing.NONE;
+        private Interception interception = Interception.NONE;
         private boolean recordHistory;
         private @Nullable MessageContracts contracts;
 
@@ -614,6 +618,27 @@ public final class Tidings implements AutoCloseable {
         /** Adds a listener for metrics, traces or logs. */
         public Builder listener(TidingsListener listener) {
             listeners.add(listener);
+            return this;
+        }
+
+        /** Adds code that runs for each publish and around each handler. The first one is the outermost. */
+        public Builder interceptor(MessageInterceptor interceptor) {
+            interception = interception.and(interceptor);
+            return this;
+        }
+
+        /**
+         * Passes an extension on from each handled message to the messages and events that it causes, also through
+         * sagas and projections. {@code baggage} is W3C baggage, and has its header. Default: none; at most 16.
+         */
+        public Builder propagate(String extension) {
+            interception = interception.propagating(extension, null);
+            return this;
+        }
+
+        /** Passes an extension on, and also reads and writes it as a header, for services without Tidings. */
+        public Builder propagate(String extension, String header) {
+            interception = interception.propagating(extension, requireNonNull(header, "header"));
             return this;
         }
 

@@ -40,6 +40,15 @@ public interface Transactions {
         return true;
     }
 
+    /**
+     * Returns whether each transaction has a persistence context, which keeps entities and may belong to one tenant.
+     * With interceptors or propagated extensions, handlers then share no transaction. Default: the opposite of
+     * {@link #goBackToSavepoints}.
+     */
+    default boolean havePersistenceContext() {
+        return !goBackToSavepoints();
+    }
+
     /** Returns transactions on the connections of a pool, at the isolation level READ COMMITTED. */
     static Transactions jdbc(DataSource dataSource) {
         return new JdbcTransactions(dataSource);

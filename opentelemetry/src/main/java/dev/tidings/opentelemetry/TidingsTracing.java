@@ -2,6 +2,7 @@ package dev.tidings.opentelemetry;
 
 import dev.tidings.Correlation;
 import dev.tidings.Message;
+import dev.tidings.MessageInterceptor;
 import dev.tidings.MessageProperties;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
@@ -80,6 +81,17 @@ public final class TidingsTracing implements MessageTracing {
         if (span.isRecording()) span.setAttribute(MESSAGE_ID, id);
         span.end();
         return TraceParent.write(span.getSpanContext(), chain);
+    }
+
+    @Override
+    public @Nullable String currentTraceparent() {
+        var span = Span.current().getSpanContext();
+        return span.isValid() ? TraceParent.text(span) : null;
+    }
+
+    @Override
+    public MessageInterceptor baggageInterceptor() {
+        return new BaggageBridge();
     }
 
     private static Context contextOf(SpanContext span) {

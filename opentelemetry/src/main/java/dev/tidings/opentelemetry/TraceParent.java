@@ -31,7 +31,7 @@ final class TraceParent {
 
     private TraceParent() {}
 
-    private enum Getter implements TextMapGetter<Map<String, String>> {
+    enum Getter implements TextMapGetter<Map<String, String>> {
         INSTANCE;
 
         @Override
@@ -86,12 +86,13 @@ final class TraceParent {
                 .getSpanContext();
     }
 
+    static String text(SpanContext span) {
+        return "00-" + span.getTraceId() + "-" + span.getSpanId() + "-"
+                + span.getTraceFlags().asHex();
+    }
+
     static Correlation write(SpanContext span, Correlation correlation) {
-        if (span.getTraceState().isEmpty())
-            return correlation.traced(
-                    "00-" + span.getTraceId() + "-" + span.getSpanId() + "-"
-                            + span.getTraceFlags().asHex(),
-                    null);
+        if (span.getTraceState().isEmpty()) return correlation.traced(text(span), null);
         var carrier = new HashMap<String, String>();
         W3C.inject(Context.root().with(Span.wrap(span)), carrier, (unused, key, value) -> carrier.put(key, value));
         return correlation.traced(carrier.get(Correlation.TRACEPARENT), carrier.get(Correlation.TRACESTATE));

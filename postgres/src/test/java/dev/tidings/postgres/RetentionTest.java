@@ -89,6 +89,26 @@ class RetentionTest {
     }
 
     @Test
+    void the_context_of_a_saga_stays_as_long_as_the_saga() throws SQLException {
+        var orders = world.start(application -> application.propagate("tenant").saga(Orders.saga(1)));
+        orders.publisher()
+                .publish(new Placed("o1", 1, false), PublishOptions.none().extension("tenant", "acme"));
+        await().until(() -> rows("saga") == 1);
+        orders.close();
+        world.execute("""
+            update {schema}.saga set id = '{id}', changed_at = now() - interval '59 days';
+            update {schema}.saga_participation set saga = '{id}'""".replace("{id}", idFrom(60)));
+
+        forget(MONTH);
+        assertThat(world.texts("select done #>> '{}' from {schema}.saga_participation where saga <> ''"))
+                .containsExactly("tenant=acme");
+
+        world.execute("update {schema}.saga set status = 'COMPLETED'");
+        forget(MONTH);
+        assertThat(rows("saga_participation where saga <> ''")).isZero();
+    }
+
+    @Test
     void a_command_whose_answer_is_deleted_repeats_nothing() {
         var goods = services.goods();
         var saga = idFrom(60);

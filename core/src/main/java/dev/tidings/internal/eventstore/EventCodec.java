@@ -3,9 +3,11 @@ package dev.tidings.internal.eventstore;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
 import dev.tidings.Message;
+import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
 import dev.tidings.eventstore.StoredEvent;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.spi.Environment;
@@ -17,6 +19,7 @@ import java.net.URI;
 import java.sql.Connection;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,21 +30,29 @@ final class EventCodec {
     private static final int LONGEST_DATA = 1 << 20;
 
     private final URI source;
+    private final EventSource usualSource;
     private final MessageTypes types;
     private final KeyedFormat format;
+    private final Interception interception;
     private final Environment environment;
     private final TimeOrderedIds ids;
 
-    EventCodec(URI source, MessageTypes types, KeyedFormat format, Environment environment) {
+    EventCodec(URI source, MessageTypes types, KeyedFormat format, Interception interception, Environment environment) {
         this.source = source;
+        this.usualSource = new EventSource(source, Map.of());
         this.types = types;
         this.format = format;
+        this.interception = interception;
         this.environment = environment;
         this.ids = new TimeOrderedIds(environment::now, environment.random());
     }
 
     private record Stored<T>(StreamId stream, long version, long position, Message<T> message)
             implements StoredEvent<T> {}
+
+    Interception interception() {
+        return interception;
+    }
 
     List<EventContent> write(List<? extends Record> events, Transaction tx) {
         var correlation = tx.correlation();
@@ -55,16 +66,19 @@ final class EventCodec {
         if (data.length() > LONGEST_DATA)
             throw new IllegalArgumentException(type.name() + ": the data has " + data.length()
                     + " characters; an event has at most " + LONGEST_DATA);
+        var options = interception.publishing(event, PublishOptions.none());
+        var context = interception.propagation().contextOf(options.extensions());
         var id = ids.next().toString();
         var message = Message.builder(id, source, type.name(), event) // refuses attributes that nobody could read
                 .time(environment.now().truncatedTo(ChronoUnit.MICROS))
                 .subject(type.subjectOf(event))
                 .correlationId(correlation == null ? id : correlation.id())
                 .causationId(correlation == null ? null : correlation.causationId())
+                .extensions(context)
                 .build();
         return new EventContent(
                 id,
-                source.toString(),
+                context.isEmpty() ? source.toString() : new EventSource(source, context).write(type.name()),
                 type.name(),
                 type.dataschema().toString(),
                 message.time(),
@@ -93,12 +107,15 @@ final class EventCodec {
                     + " has the type " + content.type() + ", which is not registered. Add its record with"
                     + " Tidings.builder().types(…), and keep it as long as there are such events.");
         Record data = reading.decodeData(content.data(), type, content.dataschema());
-        var message = Message.builder(content.id(), uri(content.source(), source), type.name(), data)
+        var from =
+                content.source().equals(source.toString()) ? usualSource : EventSource.read(content.source(), source);
+        var message = Message.builder(content.id(), from.application(), type.name(), data)
                 .time(content.time())
                 .subject(type.subjectOf(data))
                 .dataschema(uri(content.dataschema(), type.dataschema()))
                 .correlationId(content.correlationId())
                 .causationId(content.causationId())
+                .extensions(from.context())
                 .build();
         return new Stored<>(stored.stream(), stored.version(), stored.position(), message);
     }

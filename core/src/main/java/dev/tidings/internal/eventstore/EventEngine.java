@@ -72,7 +72,12 @@ public final class EventEngine {
 
     public static EventEngine of(Store store, Collection<Projection> projections, Parts parts) {
         EventTags.require(parts.types());
-        var codec = new EventCodec(parts.source(), readable(parts.types()), parts.format(), parts.environment());
+        var codec = new EventCodec(
+                parts.source(),
+                readable(parts.types()),
+                parts.format(),
+                parts.work().interception(),
+                parts.environment());
         var random = parts.environment().random();
         var owner = parts.source() + "/" + new UUID(random.nextLong(), random.nextLong());
         return new EventEngine(

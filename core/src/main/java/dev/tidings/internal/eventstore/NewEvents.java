@@ -153,7 +153,7 @@ final class NewEvents {
         if (lastFailure != null) return park(events.getFirst(), lastFailure);
         Reached reached;
         try {
-            reached = batches.run((batch, permit) -> {
+            reached = batches.run(() -> events, (batch, permit) -> {
                 long upTo = Math.min(page.upTo(), permit.upTo());
                 var due = events.stream()
                         .filter(event -> event.position() <= upTo)

@@ -5,8 +5,11 @@ import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.EventLog;
+import dev.tidings.spi.store.EventLog.EventRecord;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,13 +57,15 @@ final class ParkedRetries {
         }
         if (!stream.equals(current)) limit = BatchSize.LARGEST;
         current = stream;
-        int most = limit;
+        int most = batches.takesOneEvent() ? 1 : limit;
         lease.inTransaction((batch, permit) -> {
             parked.beginRetry(batch.connection(), stream);
             return permit;
         });
         try {
-            var next = batches.run((batch, permit) -> {
+            Supplier<List<EventRecord>> expected =
+                    () -> due(events.read(stream, left.version() - 1, most), types, position);
+            var next = batches.run(expected, (batch, permit) -> {
                 var version = catchUp(batch, left, types, position, most);
                 parked.storeProgress(batch.connection(), known, version);
                 return version;
@@ -78,18 +83,22 @@ final class ParkedRetries {
     private OptionalLong catchUp(
             TimedBatches.Batch batch, ParkedStream left, Set<String> types, long position, int most) throws Exception {
         var page = events.read(batch.connection(), left.stream(), left.version() - 1, most);
-        var due = page.stream()
-                .filter(event -> event.position() <= position
-                        && types.contains(event.content().type()))
-                .toList();
+        var due = due(page, types, position);
         int handled = batch.apply(due);
         if (handled < due.size()) return OptionalLong.of(due.get(handled).version());
         if (page.isEmpty() || page.getLast().position() > position) return OptionalLong.empty();
         // A short page is not the end of the stream, because the store limits pages in bytes.
         return events.read(batch.connection(), left.stream(), page.getLast().version(), 1).stream()
                 .filter(event -> event.position() <= position)
-                .mapToLong(EventLog.EventRecord::version)
+                .mapToLong(EventRecord::version)
                 .findFirst();
+    }
+
+    private static List<EventRecord> due(List<EventRecord> page, Set<String> types, long position) {
+        return page.stream()
+                .filter(event -> event.position() <= position
+                        && types.contains(event.content().type()))
+                .toList();
     }
 
     /** Throws a failure that no event has caused. {@link Blame} counts conflicts, so they use up no retry. */

@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
 import dev.tidings.Message;
+import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.eventstore.EventHandler;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StoredEvent;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.MessageTypes;
@@ -16,15 +18,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The handlers of a projection, by event type. Thread-safe. */
 final class ProjectionHandlers {
 
     private final Map<String, EventHandler<?>> handlers = new HashMap<>();
     private final EventCodec codec;
+    private final Interception interception;
 
     ProjectionHandlers(Projection projection, EventCodec codec) {
         this.codec = codec;
+        this.interception = codec.interception();
         projection.handlers().forEach((type, handler) -> {
             for (var each : MessageTypes.of(type).all())
                 if (handlers.put(each.name(), handler) != null)
@@ -44,17 +49,32 @@ final class ProjectionHandlers {
     /**
      * Calls the handler of an event. The messages that it publishes have the event as their cause.
      *
+     * @param prepared by interceptors that surround the whole transaction; null to run the interceptors here
      * @throws NoHandlerException if only another version of the application handles the event
      */
-    void apply(UnitOfWork.Batch batch, EventRecord stored) throws Exception {
+    void apply(UnitOfWork.Batch batch, EventRecord stored, @Nullable Preparation prepared) throws Exception {
         if (!handles(stored)) throw new NoHandlerException(stored.content().type());
-        new UsedKeys().during(() -> handle(batch, stored));
+        new UsedKeys().during(() -> handle(batch, stored, prepared));
+    }
+
+    /** Reads an event before its transaction has begun. */
+    Message<?> messageOf(EventRecord stored) {
+        return codec.read(stored, codec.toRead(List.of(stored), null)).message();
     }
 
     /** Fetches the keys for each event, because a person may be erased while earlier handlers run. */
-    private StoredEvent<?> handle(UnitOfWork.Batch batch, EventRecord stored) throws Exception {
+    private StoredEvent<?> handle(UnitOfWork.Batch batch, EventRecord stored, @Nullable Preparation prepared)
+            throws Exception {
         var event = codec.read(stored, codec.toRead(List.of(stored), batch::connection));
+        if (prepared != null) return handle(batch, stored, event, prepared);
+        return interception.around(event.message(), preparation -> handle(batch, stored, event, preparation));
+    }
+
+    private StoredEvent<?> handle(
+            UnitOfWork.Batch batch, EventRecord stored, StoredEvent<?> event, Preparation preparation)
+            throws Exception {
         return batch.part(correlationOf(event.message()), tx -> {
+            preparation.in(tx);
             handlerOf(stored).on(event(event), tx);
             return event;
         });

@@ -1,10 +1,13 @@
 package dev.tidings.internal.eventstore;
 
+import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.consumer.pipeline.HandlerCall;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
 import dev.tidings.internal.consumer.pipeline.HandlerTimeoutException;
 import dev.tidings.internal.consumer.pipeline.NotBegunException;
+import dev.tidings.internal.context.Interception;
+import dev.tidings.internal.context.Interception.Sharing;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Environment;
@@ -15,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,13 +96,28 @@ final class TimedBatches {
         }
     }
 
-    /** @throws FailedException if an event may have caused the failure; never during a shutdown */
+    /** Returns whether each event needs a transaction of its own, inside its interceptors. */
+    boolean takesOneEvent() {
+        return calls.interception().sharing() == Sharing.NONE;
+    }
+
+    /**
+     * @param expected the events that the work will apply; asked only if a batch {@link #takesOneEvent}
+     * @throws FailedException if an event may have caused the failure; never during a shutdown
+     */
     @SuppressWarnings("CatchingUnchecked") // an Error of a handler concerns its event alone
-    <R> R run(Work<R> work) throws Exception {
+    <R> R run(Supplier<List<EventRecord>> expected, Work<R> work) throws Exception {
+        var events = takesOneEvent() ? expected.get() : List.<EventRecord>of();
+        var only = events.isEmpty() || !handlers.handles(events.getFirst()) ? null : events.getFirst();
+        var prepared = calls.interception().surroundsHandlers() ? null : Interception.NOTHING;
         var trace = new Trace();
         long began = environment.nanoTime();
         try {
-            return calls.run("the start of a batch", call -> inTransaction(call, trace, work));
+            return calls.run(
+                    "the start of a batch",
+                    call -> only == null
+                            ? inTransaction(call, trace, prepared, work)
+                            : intercepted(call, trace, only, work));
         } catch (NotBegunException e) {
             throw e.failure();
         } catch (Throwable e) {
@@ -112,12 +131,24 @@ final class TimedBatches {
         }
     }
 
+    private <R> R intercepted(HandlerCall call, Trace trace, EventRecord event, Work<R> work) throws Exception {
+        trace.hasEvents = true;
+        trace.event = event;
+        return new UsedKeys()
+                .during(() -> call.intercepted(() -> handlers.messageOf(event), preparation -> {
+                    trace.hasEvents = false; // the event is not to blame if the shard is lost
+                    trace.event = null;
+                    return inTransaction(call, trace, preparation, work);
+                }));
+    }
+
     /** The failure of a commit may quote the personal data of an event, so the keys are noted until it has ended. */
-    private <R> R inTransaction(HandlerCall call, Trace trace, Work<R> work) throws Exception {
+    private <R> R inTransaction(HandlerCall call, Trace trace, @Nullable Preparation prepared, Work<R> work)
+            throws Exception {
         return new UsedKeys()
                 .during(() -> lease.inTransaction(
                         call.unitOfWork(),
-                        (transaction, permit) -> new Batch(call, transaction, trace).run(work, permit)));
+                        (transaction, permit) -> new Batch(call, transaction, trace, prepared).run(work, permit)));
     }
 
     /** How far a batch has come, for the thread that waits for it. */
@@ -142,12 +173,14 @@ final class TimedBatches {
         private final HandlerCall call;
         private final UnitOfWork.Batch transaction;
         private final Trace trace;
+        private final @Nullable Preparation prepared;
         private final long began = environment.nanoTime();
 
-        private Batch(HandlerCall call, UnitOfWork.Batch transaction, Trace trace) {
+        private Batch(HandlerCall call, UnitOfWork.Batch transaction, Trace trace, @Nullable Preparation prepared) {
             this.call = call;
             this.transaction = transaction;
             this.trace = trace;
+            this.prepared = prepared;
         }
 
         private <R> R run(Work<R> work, Permit permit) throws Exception {
@@ -180,17 +213,25 @@ final class TimedBatches {
         int apply(List<EventRecord> events) throws Exception {
             if (events.isEmpty()) return 0;
             trace.hasEvents = true;
+            boolean takesAll = calls.interception().sharing() == Sharing.ALL;
             int handled = 0;
             for (var event : events) {
                 if (handled > 0 && (isOver() || !handlers.handles(event))) break;
+                if (handled > 0 && !takesAll && !canFollow(events.getFirst(), event)) break;
                 call.continueWith(new Handling(event));
                 trace.event = event;
-                handlers.apply(transaction, event);
+                handlers.apply(transaction, event, prepared);
                 handled++;
             }
             call.continueWith("the end of a batch"); // throws after the timeout
             trace.event = null;
             return handled;
+        }
+
+        /** The stored source includes the context. */
+        private boolean canFollow(EventRecord first, EventRecord event) {
+            return !takesOneEvent()
+                    && first.content().source().equals(event.content().source());
         }
 
         private boolean isOver() {

@@ -4,6 +4,7 @@ import dev.tidings.Correlation;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
@@ -31,22 +32,30 @@ final class MessageFactory {
     private final MessageTypes types;
     private final MessageFormat format;
     private final MessageTracing tracing;
+    private final Interception interception;
     private final Environment environment;
     private final TimeOrderedIds ids;
 
     MessageFactory(
-            URI source, MessageTypes types, MessageFormat format, MessageTracing tracing, Environment environment) {
+            URI source,
+            MessageTypes types,
+            MessageFormat format,
+            MessageTracing tracing,
+            Interception interception,
+            Environment environment) {
         this.source = source;
         this.types = types;
         this.format = format;
         this.tracing = tracing;
+        this.interception = interception;
         this.environment = environment;
         this.ids = new TimeOrderedIds(environment::now, environment.random());
     }
 
     /** Creates a message. Without a correlation in the options, it starts a new chain. */
-    <T extends Record> Message<T> message(T data, PublishOptions options) {
+    <T extends Record> Message<T> message(T data, PublishOptions given) {
         var type = types.typeOf(data.getClass());
+        var options = interception.publishing(data, given);
         // One reading for id and time: an inbox then needs only one row and one lookup.
         var now = environment.now().truncatedTo(ChronoUnit.MICROS);
         var id = options.id() != null ? options.id() : ids.next(now).toString();
@@ -73,6 +82,10 @@ final class MessageFactory {
         if (options.id() != null)
             throw new IllegalArgumentException("messages of a batch cannot share the id " + options.id());
         return options;
+    }
+
+    Interception interception() {
+        return interception;
     }
 
     URI source() {
@@ -110,6 +123,7 @@ final class MessageFactory {
             String routingKey,
             boolean isBinary) {
         var encoded = isBinary ? writing.encodeBinary(message) : writing.encode(message);
+        var headers = interception.propagation().withHeaders(traceHeaders(message), message);
         var properties = new MessageProperties(
                 encoded.contentType(),
                 null,
@@ -119,7 +133,7 @@ final class MessageFactory {
                 message.type(),
                 source.toString(),
                 message.time(),
-                isBinary ? BinaryHeaders.of(message, type, traceHeaders(message)) : traceHeaders(message));
+                isBinary ? BinaryHeaders.of(message, type, headers) : headers);
         return new OutgoingMessage(type.exchange(), routingKey, properties, encoded.body());
     }
 

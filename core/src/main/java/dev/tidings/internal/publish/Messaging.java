@@ -1,6 +1,7 @@
 package dev.tidings.internal.publish;
 
 import dev.tidings.Publisher;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
@@ -23,7 +24,7 @@ public final class Messaging {
         this.publisher = new ConfirmedPublisher(broker, factory);
     }
 
-    /** @param source becomes the {@code source} of every message published here */
+    /** Returns messaging without interceptors. */
     public static Messaging of(
             URI source,
             Broker broker,
@@ -31,7 +32,19 @@ public final class Messaging {
             MessageTypes types,
             MessageTracing tracing,
             Environment environment) {
-        var factory = new MessageFactory(source, types, format, tracing, environment);
+        return of(source, broker, format, types, tracing, Interception.NONE, environment);
+    }
+
+    /** @param source becomes the {@code source} of every message published here */
+    public static Messaging of(
+            URI source,
+            Broker broker,
+            MessageFormat format,
+            MessageTypes types,
+            MessageTracing tracing,
+            Interception interception,
+            Environment environment) {
+        var factory = new MessageFactory(source, types, format, tracing, interception, environment);
         return new Messaging(factory, broker);
     }
 

@@ -1,6 +1,7 @@
 package dev.tidings.internal.publish;
 
 import dev.tidings.Correlation;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
@@ -51,6 +52,11 @@ final class TransactionalUnitOfWork implements UnitOfWork {
     @Override
     public UnitOfWork through(UnaryOperator<Transactions> wrapper) {
         return new TransactionalUnitOfWork(wrapper.apply(transactions), factory, strategy);
+    }
+
+    @Override
+    public Interception interception() {
+        return factory.interception();
     }
 
     private PendingBatch hold(Supplier<Connection> connection) {

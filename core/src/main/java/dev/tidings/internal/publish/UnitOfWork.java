@@ -3,6 +3,7 @@ package dev.tidings.internal.publish;
 import dev.tidings.Correlation;
 import dev.tidings.Transaction;
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.spi.Transactions;
 import java.sql.Connection;
 import java.util.function.UnaryOperator;
@@ -33,6 +34,9 @@ public interface UnitOfWork {
 
     /** Returns a unit of work whose transactions go through a wrapper. */
     UnitOfWork through(UnaryOperator<Transactions> wrapper);
+
+    /** Returns the interceptors that the messages pass, and that surround the handlers. */
+    Interception interception();
 
     /** Work that consists of several parts. */
     interface BatchWork<R extends @Nullable Object> {

@@ -10,6 +10,7 @@ import dev.tidings.internal.retention.Horizon;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
 import java.net.URI;
@@ -34,6 +35,7 @@ public final class SagaEngine {
     private final TreeMap<String, SagaVersions> sagas = new TreeMap<>();
     private final SagaStore store;
     private final SagaClock clock;
+    private final SagaContexts contexts;
     private final SagaTimers timers;
     private final TimeOrderedIds ids;
 
@@ -44,6 +46,7 @@ public final class SagaEngine {
      */
     public record Parts(
             SagaStore store,
+            Answers answers,
             Horizon horizon,
             MessageFormat format,
             UnitOfWork unitOfWork,
@@ -56,9 +59,11 @@ public final class SagaEngine {
         this.clock = new SagaClock(parts.environment());
         this.ids =
                 new TimeOrderedIds(parts.environment()::now, parts.environment().random());
+        this.contexts = new SagaContexts(
+                parts.answers(), parts.unitOfWork().interception().propagation(), parts.source());
         var working = new SagaProcess.Parts(store, parts.horizon(), parts.format(), clock, parts.source());
         for (var saga : definitions) add(SagaDefinition.of(saga), working, parts.environment());
-        this.timers = new SagaTimers(sagas, clock, parts);
+        this.timers = new SagaTimers(sagas, clock, contexts, parts);
     }
 
     /** @throws ConfigurationException if a definition is invalid; the message names the remedy */
@@ -69,7 +74,7 @@ public final class SagaEngine {
     private <S extends Record> void add(SagaDefinition<S> saga, SagaProcess.Parts parts, Environment environment) {
         SagaRules.require(saga);
         var machine = new SagaMachine<>(saga, environment.random());
-        sagas.computeIfAbsent(saga.name(), name -> new SagaVersions(name, store, ids))
+        sagas.computeIfAbsent(saga.name(), name -> new SagaVersions(name, store, contexts, ids))
                 .add(new SagaProcess<>(saga, machine, parts));
     }
 

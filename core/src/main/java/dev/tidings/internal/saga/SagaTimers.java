@@ -3,10 +3,13 @@ package dev.tidings.internal.saga;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Correlation;
+import dev.tidings.Message;
+import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.Transaction;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,13 +55,14 @@ final class SagaTimers {
     private final List<Definition> definitions;
     private final SagaStore store;
     private final SagaClock clock;
+    private final SagaContexts contexts;
     private final UnitOfWork unitOfWork;
     private final HandlerWatch watch;
     private final FailurePauses setbacks = new FailurePauses(LONGEST_SLEEP, LONGEST_AFTER_FAILURE);
     private final BackgroundTask task;
     private volatile String underWay = LOOK;
 
-    SagaTimers(Map<String, SagaVersions> sagas, SagaClock clock, SagaEngine.Parts parts) {
+    SagaTimers(Map<String, SagaVersions> sagas, SagaClock clock, SagaContexts contexts, SagaEngine.Parts parts) {
         this.sagas = sagas;
         this.definitions = sagas.values().stream()
                 .flatMap(versions -> versions.all().stream())
@@ -66,6 +71,7 @@ final class SagaTimers {
                 .toList();
         this.store = parts.store();
         this.clock = clock;
+        this.contexts = contexts;
         this.unitOfWork = parts.unitOfWork();
         this.watch = parts.watch();
         this.task = BackgroundTask.onOwnThread("tidings-sagas", parts.environment(), setbacks, this::wakeThoseDue);
@@ -122,7 +128,18 @@ final class SagaTimers {
         }
     }
 
+    /** Reads the context first, because interceptors need it before the saga's transaction begins. */
     private boolean wakeIfFree(UUID id) throws Exception {
+        var interception = unitOfWork.interception();
+        if (!interception.surroundsHandlers()) return wakeIfFree(id, Interception.NOTHING);
+        var due = unitOfWork.<@Nullable Message<?>>callAll(batch -> {
+            var locked = store.lockIfFree(batch.connection(), id);
+            return locked == null ? null : contexts.due(locked.saga(), clock.now(), batch.connection());
+        });
+        return due != null && interception.around(due, preparation -> wakeIfFree(id, preparation));
+    }
+
+    private boolean wakeIfFree(UUID id, Preparation preparation) throws Exception {
         return unitOfWork.callAll(batch -> {
             var locked = store.lockIfFree(batch.connection(), id);
             if (locked == null) return false;
@@ -131,6 +148,7 @@ final class SagaTimers {
             var watched = watch.begin(SagaQueues.starts(locked.saga().name()), "saga " + id, null);
             try (watched) {
                 return batch.part(Correlation.of(locked.saga().correlationId()), tx -> {
+                    preparation.in(tx);
                     var asked = locked.asked();
                     if (asked == null) wake(process, locked.saga(), tx);
                     else applyRequest(process, locked.saga(), asked, tx);

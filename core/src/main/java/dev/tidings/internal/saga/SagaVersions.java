@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
+import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
+import dev.tidings.internal.consumer.pipeline.KeptContext;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.publish.TimeOrderedIds;
+import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.InvalidMessageException;
@@ -35,12 +38,14 @@ final class SagaVersions {
 
     private final String name;
     private final SagaStore store;
+    private final SagaContexts contexts;
     private final TimeOrderedIds ids;
     private final TreeMap<Integer, SagaProcess<?>> versions = new TreeMap<>();
 
-    SagaVersions(String name, SagaStore store, TimeOrderedIds ids) {
+    SagaVersions(String name, SagaStore store, SagaContexts contexts, TimeOrderedIds ids) {
         this.name = name;
         this.store = store;
+        this.contexts = contexts;
         this.ids = ids;
     }
 
@@ -89,16 +94,41 @@ final class SagaVersions {
             SagaProcess<S> newest, SagaDefinition.Start<E, S> start, Message<? extends E> message, Transaction tx)
             throws Exception {
         var id = ids.next();
-        if (newest.begin(id, start, message, tx)) log.info("{} {} began with {}", newest.saga(), id, message);
-        else log.info("duplicate skipped, {}; its {} began before", message, newest.saga());
+        if (!newest.begin(id, start, message, tx)) {
+            log.info("duplicate skipped, {}; its {} began before", message, newest.saga());
+            return;
+        }
+        contexts.keep(id, message, tx);
+        log.info("{} {} began with {}", newest.saga(), id, message);
     }
 
     private Subscription replies(SagaProcess<?> process) {
         Set<Class<?>> replies = new HashSet<>(Set.of(SagaTimeout.class, NothingToUndo.class));
         replies.addAll(process.replies());
         var subscription = Subscription.of(SagaQueues.replies(process.saga())).atLeastOnce();
-        for (var reply : replies) subscription = subscription.on(reply, (message, tx) -> replied(process, message, tx));
+        for (var reply : replies) subscription = subscription.on(reply, new Replies(process));
         return subscription;
+    }
+
+    /** Handles the replies to one version, each in the context of its saga. */
+    private final class Replies implements MessageHandler<Object>, KeptContext {
+
+        private final SagaProcess<?> process;
+
+        Replies(SagaProcess<?> process) {
+            this.process = process;
+        }
+
+        @Override
+        public <T> Message<T> restored(Message<T> reply, UnitOfWork unitOfWork) throws Exception {
+            var address = ReturnAddress.of(reply);
+            return address == null ? reply : contexts.restored(reply, id(address), unitOfWork);
+        }
+
+        @Override
+        public void on(Message<Object> reply, Transaction tx) throws Exception {
+            replied(process, reply, tx);
+        }
     }
 
     private void replied(SagaProcess<?> process, Message<?> message, Transaction tx) throws Exception {

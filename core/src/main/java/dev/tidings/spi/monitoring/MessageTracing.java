@@ -2,6 +2,7 @@ package dev.tidings.spi.monitoring;
 
 import dev.tidings.Correlation;
 import dev.tidings.Message;
+import dev.tidings.MessageInterceptor;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,19 @@ public interface MessageTracing extends TidingsListener {
      */
     default <R extends @Nullable Object> R handle(HandledMessages messages, Callable<R> work) throws Exception {
         return work.call();
+    }
+
+    /** Returns the {@code traceparent} of the span that is current on this thread, or null if there is none. */
+    default @Nullable String currentTraceparent() {
+        return null;
+    }
+
+    /**
+     * Returns an interceptor that moves the tracer's baggage between a thread and the extension {@code baggage}, or null
+     * if the tracer has none. Tidings uses it only if the application propagates this extension.
+     */
+    default @Nullable MessageInterceptor baggageInterceptor() {
+        return null;
     }
 
     /**

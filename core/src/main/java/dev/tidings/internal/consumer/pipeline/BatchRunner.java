@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
@@ -9,13 +10,18 @@ import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,8 +59,43 @@ public final class BatchRunner {
     private record Item(InboundMessage inbound, Content content, Message<?> message) {}
 
     /** @return the messages that took effect */
-    @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not leave the others unsettled
     public List<InboundMessage> run(List<InboundMessage> messages) {
+        return switch (calls.interception().sharing()) {
+            case ALL -> runTogether(messages);
+            case SAME_CONTEXT ->
+                byContext(messages).stream()
+                        .flatMap(same -> runTogether(same).stream())
+                        .toList();
+            case NONE -> List.of();
+        };
+    }
+
+    /** Leaves out messages whose context cannot be read. They fail alone. */
+    private Collection<List<InboundMessage>> byContext(List<InboundMessage> messages) {
+        var propagation = calls.interception().propagation();
+        var groups = new LinkedHashMap<Map<String, String>, List<InboundMessage>>();
+        for (var inbound : messages) {
+            var message = inbound.content().message();
+            if (message == null) continue;
+            try {
+                var context = propagation.contextOf(received(message, inbound).extensions());
+                groups.computeIfAbsent(context, any -> new ArrayList<>()).add(inbound);
+            } catch (InvalidMessageException e) {
+                log.debug("left out of a batch, {}: {}", message, LogText.of(e));
+            }
+        }
+        return groups.values();
+    }
+
+    private Message<?> received(Message<?> message, InboundMessage inbound) {
+        return calls.interception()
+                .propagation()
+                .received(message, inbound.incoming().properties());
+    }
+
+    @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not leave the others unsettled
+    private List<InboundMessage> runTogether(List<InboundMessage> messages) {
+        if (messages.size() < 2 || Thread.currentThread().isInterrupted()) return List.of();
         try {
             var unseen = receiver.unseen(plain(messages), Item::message);
             if (unseen.size() < 2) return List.of();
@@ -112,9 +153,21 @@ public final class BatchRunner {
     }
 
     private Message<?> handle(Item item, UnitOfWork.Batch batch) throws Exception {
-        var message = item.inbound().forHandler(item.content(), batch::connection);
-        return batch.part(
-                message.correlation(), part -> LogContext.around(message, () -> handle(message, item.inbound(), part)));
+        var message = received(item.inbound().forHandler(item.content(), batch::connection), item.inbound());
+        var interception = calls.interception();
+        return LogContext.inBatch(
+                message,
+                tracing,
+                () -> interception.surroundsHandlers()
+                        ? interception.around(message, preparation -> handle(message, item, preparation, batch))
+                        : handle(message, item, Interception.NOTHING, batch));
+    }
+
+    private Message<?> handle(Message<?> message, Item item, Preparation preparation, UnitOfWork.Batch batch) throws Exception {
+        return batch.part(message.correlation(), part -> {
+            preparation.in(part);
+            return handle(message, item.inbound(), part);
+        });
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record

@@ -1,5 +1,7 @@
 package dev.tidings.internal.consumer.pipeline;
 
+import dev.tidings.Message;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.PendingBatch;
@@ -29,6 +31,23 @@ public final class HandlerCall {
 
     public UnitOfWork unitOfWork() {
         return unitOfWork.through(Observed::new);
+    }
+
+    public Interception interception() {
+        return unitOfWork.interception();
+    }
+
+    /**
+     * Runs a transaction inside the interceptors. They are the application's code: their failure counts as the
+     * handler's, and they have a timeout of their own until they call the handler.
+     */
+    public <R> R intercepted(Supplier<Message<?>> message, Interception.Work<R> transaction) throws Exception {
+        couldWork = true;
+        if (clock != null) clock.start();
+        return interception().around(message.get(), preparation -> {
+            if (clock != null) clock.stop();
+            return transaction.run(preparation);
+        });
     }
 
     /** Starts the time again, for the next message of a batch. */

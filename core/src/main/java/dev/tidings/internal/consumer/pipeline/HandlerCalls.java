@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.pipeline;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Environment;
@@ -59,6 +60,10 @@ public final class HandlerCalls {
     /** Returns calls whose handlers count as stuck after the usual time. For a timeout that nobody has chosen. */
     public HandlerCalls reportingBeforeTimeout() {
         return new HandlerCalls(this);
+    }
+
+    public Interception interception() {
+        return unitOfWork.interception();
     }
 
     /** Work that begins its transactions through the call. */

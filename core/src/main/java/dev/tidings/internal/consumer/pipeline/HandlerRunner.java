@@ -4,12 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.internal.consumer.intake.Admission;
 import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
-import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;
@@ -56,9 +57,8 @@ public final class HandlerRunner {
                 yield calls.run(
                         message,
                         call -> Thread.currentThread().equals(caller)
-                                ? trace(attempt, message, content, call.unitOfWork())
-                                : LogContext.around(
-                                        message, () -> trace(attempt, message, content, call.unitOfWork())));
+                                ? trace(attempt, message, content, call)
+                                : LogContext.around(message, () -> trace(attempt, message, content, call)));
             }
             case Admission.Duplicate() -> DUPLICATE;
             case Admission.Skip() -> SKIPPED;
@@ -76,28 +76,28 @@ public final class HandlerRunner {
         }
     }
 
-    private AttemptOutcome trace(Attempt attempt, Message<?> message, Content content, UnitOfWork unitOfWork)
+    private AttemptOutcome trace(Attempt attempt, Message<?> message, Content content, HandlerCall call)
             throws Exception {
-        if (tracing.equals(MessageTracing.NONE)) return handle(attempt, message, content, unitOfWork);
+        if (tracing.equals(MessageTracing.NONE)) return handle(attempt, message, content, call);
         boolean stored = attempt.message().claim() != null;
         var handled = new HandledMessages(queue, List.of(message), attempt.number(), stored);
-        return tracing.handle(handled, () -> handle(attempt, message, content, unitOfWork));
+        return tracing.handle(handled, () -> LogContext.inSpan(tracing, () -> handle(attempt, message, content, call)));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
-    private <T> AttemptOutcome handle(Attempt attempt, Message<T> message, Content content, UnitOfWork unitOfWork)
+    private <T> AttemptOutcome handle(Attempt attempt, Message<T> message, Content content, HandlerCall call)
             throws Exception {
         var bound = handlers.of(message);
         var intent = (MessageHandler<T>) bound.intent();
         var handler = (MessageHandler<T>) bound.handler()
                 .by(attempt.permit(), attempt.message().incoming().properties());
         try {
-            if (intent != null) call(intent, attempt, content, unitOfWork);
+            if (intent != null) call(intent, bound, attempt, content, call);
             MessageHandler<T> once = (current, tx) -> {
                 handler.on(current, tx);
                 receiver.remember(tx, attempt.message(), message);
             };
-            call(once, attempt, content, unitOfWork);
+            call(once, bound, attempt, content, call);
         } catch (HandledMeanwhileException e) {
             receiver.skipDuplicate(attempt.message(), message);
             return DUPLICATE;
@@ -108,14 +108,31 @@ public final class HandlerRunner {
 
     /** Fetches the keys before the transaction, so that a handler without SQL holds no connection while it runs. */
     @SuppressWarnings("unchecked") // the same body gives the same record
-    private static <T> void call(MessageHandler<T> handler, Attempt attempt, Content content, UnitOfWork unitOfWork)
+    private static <T> void call(
+            MessageHandler<T> handler, Handling.Bound bound, Attempt attempt, Content content, HandlerCall call)
             throws Exception {
         new UsedKeys().during(() -> {
             var message = (Message<T>) attempt.message().forHandler(content, null);
-            return unitOfWork.call(message.correlation(), tx -> {
-                handler.on(message, tx);
-                return message;
-            });
+            if (!call.interception().surroundsHandlers()) return transact(handler, message, Interception.NOTHING, call);
+            var seen = inContext(message, bound, attempt, call);
+            return call.intercepted(() -> seen, preparation -> transact(handler, seen, preparation, call));
+        });
+    }
+
+    private static <T> Message<T> inContext(Message<T> message, Handling.Bound bound, Attempt attempt, HandlerCall call)
+            throws Exception {
+        var kept = bound.context();
+        if (kept != null) return kept.restored(message, call.unitOfWork());
+        var properties = attempt.message().incoming().properties();
+        return call.interception().propagation().received(message, properties);
+    }
+
+    private static <T> Message<T> transact(
+            MessageHandler<T> handler, Message<T> message, Preparation preparation, HandlerCall call) throws Exception {
+        return call.unitOfWork().call(message.correlation(), tx -> {
+            preparation.in(tx);
+            handler.on(message, tx);
+            return message;
         });
     }
 

@@ -29,13 +29,21 @@ public final class Handling {
      * A handler that is ready to run.
      *
      * @param intent commits before the handler runs; null for none
+     * @param context null if a message runs in its own context
      */
-    record Bound(@Nullable MessageHandler<?> intent, Guarded handler) {
+    record Bound(
+            @Nullable MessageHandler<?> intent,
+            Guarded handler,
+            @Nullable KeptContext context) {
+
+        Bound(@Nullable MessageHandler<?> intent, Guarded handler) {
+            this(intent, handler, null);
+        }
 
         Bound around(UnaryOperator<MessageHandler<?>> wrapping) {
             return new Bound(
                     intent == null ? null : wrapping.apply(intent),
-                    (permit, properties) -> wrapping.apply(handler.by(permit, properties)));
+                    (permit, properties) -> wrapping.apply(handler.by(permit, properties)), context);
         }
     }
 
@@ -65,8 +73,9 @@ public final class Handling {
     }
 
     public static Handling by(MessageHandler<?> handler) {
+        var context = handler instanceof KeptContext kept ? kept : null;
         return new Handling(
-                (answers, format, allowed) -> new Bound(null, (permit, properties) -> permit.around(handler)),
+                (answers, format, allowed) -> new Bound(null, (permit, properties) -> permit.around(handler), context),
                 UnaryOperator.identity(),
                 null,
                 false);

@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.Correlation;
 import dev.tidings.Message;
+import dev.tidings.spi.monitoring.MessageTracing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,17 +17,50 @@ final class LogContext {
     private static final Pattern TRACEPARENT =
             Pattern.compile("[0-9a-f]{2}-(?<trace>[0-9a-f]{32})-(?<span>[0-9a-f]{16})-[0-9a-f]{2}(?:-.*)?");
 
+    private static final String TRACE_ID = "traceId";
+    private static final String SPAN_ID = "spanId";
+
     private final List<MDC.MDCCloseable> entries = new ArrayList<>(6);
 
     private LogContext() {}
 
     static <R> R around(Message<?> message, Callable<R> work) throws Exception {
+        return around(message, message.extensions().get(Correlation.TRACEPARENT), work);
+    }
+
+    /** Names the batch's span if there is one, because the handler's spans and messages belong to it. */
+    static <R> R inBatch(Message<?> message, MessageTracing tracing, Callable<R> work) throws Exception {
+        if (tracing.currentTraceparent() == null) return around(message, work);
+        return around(message, null, () -> inSpan(tracing, work));
+    }
+
+    /** Names the current span. Restores the ids afterwards, because the tracer may have set them too. */
+    static <R> R inSpan(MessageTracing tracing, Callable<R> work) throws Exception {
+        var traceparent = tracing.currentTraceparent();
+        if (traceparent == null) return work.call();
+        var trace = MDC.get(TRACE_ID);
+        var span = MDC.get(SPAN_ID);
+        new LogContext().putTrace(traceparent);
+        try {
+            return work.call();
+        } finally {
+            restore(TRACE_ID, trace);
+            restore(SPAN_ID, span);
+        }
+    }
+
+    private static void restore(String key, @Nullable String value) {
+        if (value == null) MDC.remove(key);
+        else MDC.put(key, value);
+    }
+
+    private static <R> R around(Message<?> message, @Nullable String traceparent, Callable<R> work) throws Exception {
         var context = new LogContext();
         context.put("messageId", message.id());
         context.put("messageType", message.type());
         context.put("correlationId", message.correlationId());
         context.put("causationId", message.causationId());
-        context.putTrace(message.extensions().get(Correlation.TRACEPARENT));
+        context.putTrace(traceparent);
         try {
             return work.call();
         } finally {
@@ -39,8 +73,8 @@ final class LogContext {
         if (traceparent == null) return;
         var trace = TRACEPARENT.matcher(traceparent);
         if (!trace.matches()) return;
-        put("traceId", trace.group("trace"));
-        put("spanId", trace.group("span"));
+        put(TRACE_ID, trace.group("trace"));
+        put(SPAN_ID, trace.group("span"));
     }
 
     private void put(String key, @Nullable String value) {
