@@ -54,6 +54,11 @@ final class SpringTransactions implements Transactions {
         return TransactionSynchronizationManager.isActualTransactionActive();
     }
 
+    @Override
+    public boolean havePersistenceContext() {
+        return flushing.needed();
+    }
+
     /** Recognizes Spring's exceptions, because a JPA provider may not wrap an SQLException. */
     private static boolean noConnection(Throwable cause) {
         return cause instanceof CannotCreateTransactionException || cause instanceof CannotGetJdbcConnectionException;

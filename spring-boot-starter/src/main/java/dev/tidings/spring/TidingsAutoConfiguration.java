@@ -75,6 +75,7 @@ import org.springframework.util.StringUtils;
     Boot3Beans.class,
     MetricsConfiguration.class,
     TracingConfiguration.class,
+    MicrometerTracingConfiguration.class,
     ActuatorConfiguration.class,
     ContractsConfiguration.class
 })
@@ -118,6 +119,7 @@ public final class TidingsAutoConfiguration {
                 .orderedStream()
                 .filter(listener -> !(listener instanceof MessageTracing))
                 .forEach(builder::listener);
+        ContextSettings.addTo(builder, properties.propagate(), context);
         declarations.sagas().forEach(builder::saga);
         context.getBeansOfType(Projection.class).values().forEach(builder::project);
         context.getBeansOfType(Recurring.class).values().forEach(builder::recurring);

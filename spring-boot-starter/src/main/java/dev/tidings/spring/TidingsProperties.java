@@ -20,6 +20,8 @@ import org.springframework.util.unit.DataSize;
  *     'urn:tidings:app:${spring.application.name}'.
  * @param scanPackages Packages to search for records with @EventType, @CommandType or @ReplyType. Default: the
  *     application's packages.
+ * @param propagate Extensions that travel from a handled message to the messages that it causes, each with an optional
+ *     header, such as 'tenant:x-tenant-id' or 'baggage'.
  * @param startTimeout Time to wait for the broker at startup. Afterwards the application starts without it.
  * @param failFast Whether startup fails if the broker refuses the login, an exchange or a queue. Otherwise Tidings
  *     starts and tries again.
@@ -43,6 +45,7 @@ record TidingsProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String source,
         @DefaultValue List<String> scanPackages,
+        @DefaultValue List<String> propagate,
         @DefaultValue("5s") Duration startTimeout,
         @DefaultValue("false") boolean failFast,
         @DefaultValue("20s") Duration drainTimeout,
@@ -59,6 +62,7 @@ record TidingsProperties(
         requireNotNegative("tidings.start-timeout", startTimeout);
         requireNotNegative("tidings.drain-timeout", drainTimeout);
         scanPackages = List.copyOf(scanPackages);
+        propagate = List.copyOf(propagate);
         subscriptions = Map.copyOf(subscriptions);
     }
 
