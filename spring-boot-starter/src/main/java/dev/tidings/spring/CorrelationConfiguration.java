@@ -1,13 +1,16 @@
 package dev.tidings.spring;
 
 import dev.tidings.Correlation;
+import dev.tidings.spi.monitoring.MessageTracing;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -19,13 +22,16 @@ import org.springframework.web.filter.OncePerRequestFilter;
 class CorrelationConfiguration {
 
     /**
-     * Early, so that log lines of other filters have the ids. The filter that sets the character encoding comes first.
+     * Early, so that log lines of other filters have the ids. The filter that sets the character encoding comes first,
+     * and so does Boot's filter that begins the request's span.
      */
     private static final int ORDER = Ordered.HIGHEST_PRECEDENCE + 2;
 
     @Bean
-    FilterRegistrationBean<CorrelationFilter> tidingsCorrelationFilter() {
-        var registration = new FilterRegistrationBean<>(new CorrelationFilter());
+    FilterRegistrationBean<CorrelationFilter> tidingsCorrelationFilter(ObjectProvider<MessageTracing> tracings) {
+        // Filters are created before most other beans, and a tracer must not be created so early.
+        var tracing = SingletonSupplier.of(() -> tracings.getIfAvailable(() -> MessageTracing.NONE));
+        var registration = new FilterRegistrationBean<>(new CorrelationFilter(tracing::obtain));
         registration.setOrder(ORDER);
         return registration;
     }

@@ -1,6 +1,7 @@
 package dev.tidings.spring;
 
 import dev.tidings.Correlation;
+import dev.tidings.spi.monitoring.MessageTracing;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -10,12 +11,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.slf4j.MDC;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * A filter that gives each HTTP request a correlation id, or keeps that of the caller. Published messages, log lines
  * and the response header {@code X-Correlation-Id} carry it.
+ *
+ * <p>The trace is that of the tracer's span. Without one, it is the caller's, or a new one.
  */
 final class CorrelationFilter extends OncePerRequestFilter {
 
@@ -24,7 +28,15 @@ final class CorrelationFilter extends OncePerRequestFilter {
 
     static final String HEADER = "X-Correlation-Id";
 
-    private static final List<String> MDC_KEYS = List.of("correlationId", "traceId", "spanId");
+    private static final String CORRELATION_ID = "correlationId";
+    private static final String TRACE_ID = "traceId";
+    private static final String SPAN_ID = "spanId";
+
+    private final Supplier<MessageTracing> tracing;
+
+    CorrelationFilter(Supplier<MessageTracing> tracing) {
+        this.tracing = tracing;
+    }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
@@ -33,11 +45,13 @@ final class CorrelationFilter extends OncePerRequestFilter {
         var correlation = request.getAttribute(ATTRIBUTE) instanceof Correlation begun ? begun : correlationOf(request);
         request.setAttribute(ATTRIBUTE, correlation);
         if (!response.isCommitted()) response.setHeader(HEADER, correlation.id());
-        putInLogs(correlation);
+        MDC.put(CORRELATION_ID, correlation.id());
+        boolean hasPutTrace = putTraceInLogs(correlation);
         try {
             chain.doFilter(request, response);
         } finally {
-            MDC_KEYS.forEach(MDC::remove);
+            MDC.remove(CORRELATION_ID);
+            if (hasPutTrace) List.of(TRACE_ID, SPAN_ID).forEach(MDC::remove);
         }
     }
 
@@ -51,7 +65,14 @@ final class CorrelationFilter extends OncePerRequestFilter {
         return false;
     }
 
-    private static Correlation correlationOf(HttpServletRequest request) {
+    private Correlation correlationOf(HttpServletRequest request) {
+        var callers = callersCorrelation(request);
+        var span = TraceParent.read(tracing.get().currentTraceparent());
+        if (span == null) span = TraceParent.of(MDC.get(TRACE_ID), MDC.get(SPAN_ID), true); // of an unknown tracer
+        return span == null ? callers : span.onto(callers);
+    }
+
+    private static Correlation callersCorrelation(HttpServletRequest request) {
         var asked = request.getHeader(HEADER);
         var correlation = Correlation.of(
                 Correlation.isValidId(asked) ? asked : UUID.randomUUID().toString());
@@ -63,11 +84,12 @@ final class CorrelationFilter extends OncePerRequestFilter {
         return correlation.traced(trace.value(), states.isEmpty() ? null : String.join(",", states));
     }
 
-    private static void putInLogs(Correlation correlation) {
-        MDC.put("correlationId", correlation.id());
+    /** Returns false if a tracer has set the ids. It also removes them. */
+    private static boolean putTraceInLogs(Correlation correlation) {
         var trace = TraceParent.read(correlation.traceparent());
-        if (trace == null) return;
-        MDC.put("traceId", trace.traceId());
-        MDC.put("spanId", trace.spanId());
+        if (trace == null || MDC.get(TRACE_ID) != null) return false;
+        MDC.put(TRACE_ID, trace.traceId());
+        MDC.put(SPAN_ID, trace.spanId());
+        return true;
     }
 }

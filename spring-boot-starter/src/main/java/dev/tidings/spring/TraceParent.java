@@ -1,5 +1,6 @@
 package dev.tidings.spring;
 
+import dev.tidings.Correlation;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -33,6 +34,24 @@ record TraceParent(String value) {
     /** Returns the start of a new, sampled trace. */
     static TraceParent begun(RandomGenerator random) {
         return new TraceParent("00-" + hex(random, 16) + "-" + hex(random, 8) + "-01");
+    }
+
+    /** Returns the header for the ids of a tracer, or null if they are invalid. B3 allows a trace id of half the length. */
+    static @Nullable TraceParent of(@Nullable String traceId, @Nullable String spanId, boolean isSampled) {
+        if (traceId == null || spanId == null) return null;
+        var padding = traceId.length() == NO_SPAN.length() ? NO_SPAN : "";
+        return read("00-" + padding + traceId + "-" + spanId + (isSampled ? "-01" : "-00"));
+    }
+
+    /** Returns a correlation with this span. Its {@code tracestate} stays if the trace is the same. */
+    Correlation onto(Correlation correlation) {
+        var before = read(correlation.traceparent());
+        boolean isSame = before != null && before.traceId().equals(traceId());
+        return correlation.traced(value, isSame ? correlation.tracestate() : null);
+    }
+
+    boolean isSampled() {
+        return (HexFormat.fromHexDigit(value.charAt(54)) & 1) == 1;
     }
 
     String traceId() {
