@@ -28,8 +28,8 @@ public final class Propagation {
     private static final int MOST_NAMES = 16;
 
     /** Tidings sets these for one message only, or passes them on by itself. */
-    private static final Pattern OWN_EXTENSIONS =
-            Pattern.compile("trace(parent|state)|returnaddress|saga(id|step|attempt|undoes|newround)");
+    private static final Pattern OWN_EXTENSIONS = Pattern.compile(
+            "trace(parent|state)|returnaddress|reply(to|correlation|bare)|saga(id|step|attempt|undoes|newround)");
 
     /** The broker or Tidings acts on these. */
     private static final Pattern OWN_HEADERS = Pattern.compile("CC|BCC|trace(parent|state)|cloudEvents[_:].*"

@@ -163,7 +163,8 @@ public final class BatchRunner {
                         : handle(message, item, Interception.NOTHING, batch));
     }
 
-    private Message<?> handle(Message<?> message, Item item, Preparation preparation, UnitOfWork.Batch batch) throws Exception {
+    private Message<?> handle(Message<?> message, Item item, Preparation preparation, UnitOfWork.Batch batch)
+            throws Exception {
         return batch.part(message.correlation(), part -> {
             preparation.in(part);
             return handle(message, item.inbound(), part);

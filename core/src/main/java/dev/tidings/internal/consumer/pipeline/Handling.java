@@ -43,7 +43,8 @@ public final class Handling {
         Bound around(UnaryOperator<MessageHandler<?>> wrapping) {
             return new Bound(
                     intent == null ? null : wrapping.apply(intent),
-                    (permit, properties) -> wrapping.apply(handler.by(permit, properties)), context);
+                    (permit, properties) -> wrapping.apply(handler.by(permit, properties)),
+                    context);
         }
     }
 
