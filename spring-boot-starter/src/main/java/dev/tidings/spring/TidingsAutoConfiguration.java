@@ -123,6 +123,7 @@ public final class TidingsAutoConfiguration {
         declarations.sagas().forEach(builder::saga);
         context.getBeansOfType(Projection.class).values().forEach(builder::project);
         context.getBeansOfType(Recurring.class).values().forEach(builder::recurring);
+        context.getBeanProvider(dev.tidings.spi.Environment.class).ifAvailable(builder::environment);
         return builder.build();
     }
 
