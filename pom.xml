@@ -30,6 +30,7 @@
     <module>contracts</module>
     <module>cli</module>
     <module>spring-boot-starter</module>
+    <module>spring-boot-test</module>
     <module>shop</module>
     <module>torture</module>
     <module>e2e</module>

@@ -78,6 +78,11 @@
         <artifactId>tidings-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
+        <artifactId>tidings-spring-boot-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
