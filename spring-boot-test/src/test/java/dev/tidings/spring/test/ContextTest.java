@@ -1,0 +1,199 @@
+package dev.tidings.spring.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tidings.EventType;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.postgres.PostgresStore;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.store.Store;
+import dev.tidings.spring.TidingsDataSource;
+import dev.tidings.testkit.Patience;
+import dev.tidings.testkit.memory.InMemoryBroker;
+import dev.tidings.testkit.memory.InMemoryStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+
+/** What the annotation does to a context and to its database. */
+class ContextTest {
+
+    private final DataSource database = new DriverManagerDataSource(
+            SharedDatabase.SERVER.jdbcUrl(), SharedDatabase.SERVER.user(), SharedDatabase.SERVER.password());
+    private final JdbcClient jdbc = JdbcClient.create(database);
+
+    private final ApplicationContextRunner withoutDatabase = new ApplicationContextRunner()
+            .withUserConfiguration(Annotated.class)
+            .withPropertyValues("spring.application.name=bell");
+    private final ApplicationContextRunner withDatabase = withoutDatabase
+            .withBean(DataSource.class, () -> database)
+            .withBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(database));
+
+    @AutoConfigureTidings
+    static class Annotated {}
+
+    @EventType("bell.rung")
+    record Rung(int times) {}
+
+    @Test
+    void only_schemas_of_tests_are_cleared_and_dropped() {
+        var old = "tidings_test_" + Instant.now().minus(Duration.ofDays(2)).getEpochSecond() + "_0000000";
+        var running = TestSchema.newName();
+        for (var marked : List.of(old + "a", running, "tidings_test_other"))
+            jdbc.sql("create schema %1$s; comment on schema %1$s is '%2$s'".formatted(marked, TestSchema.MARK))
+                    .update();
+        jdbc.sql("create schema " + old + "b").update();
+        var real = PostgresStore.of(database, "real").migrate();
+        real.pauses().pause("real.queue", "a person");
+        var before = schemas();
+
+        withDatabase.withPropertyValues("tidings.store.schema=real").run(context -> {
+            assertThat(schemas()).contains(context.getEnvironment().getProperty("tidings.store.schema"));
+            assertThat(context.getBean(Tidings.class).pauses().list()).isEmpty();
+            context.getBean(TestMessages.class).beginTest();
+        });
+
+        assertThat(real.pauses().list()).hasSize(1);
+        assertThat(before).contains(old + "a");
+        assertThat(schemas())
+                .containsExactlyInAnyOrderElementsOf(
+                        before.stream().filter(name -> !name.equals(old + "a")).toList());
+    }
+
+    /** A new migration must say on which side its tables are. */
+    @Test
+    void each_table_is_cleared_or_belongs_to_the_running_context() {
+        withDatabase.run(context -> assertThat(jdbc.sql(
+                                "select relname from pg_class where relnamespace = ?::regnamespace and relkind in ('r', 'p') and not relispartition")
+                        .param(context.getEnvironment().getProperty("tidings.store.schema"))
+                        .query(String.class)
+                        .list())
+                .filteredOn(table -> !TestTables.CLEARED.contains(table))
+                .containsExactlyInAnyOrder(
+                        "announcement",
+                        "event_definition",
+                        "event_projection",
+                        "event_projector",
+                        "inbox_consumer",
+                        "inbox_horizon",
+                        "outbox_lane",
+                        "outbox_relay"));
+    }
+
+    static class TwoDatabases {
+
+        @Bean
+        @Primary
+        DataSource unused() {
+            return new DriverManagerDataSource("jdbc:none:");
+        }
+
+        @Bean
+        @TidingsDataSource
+        DataSource marked() {
+            return new DriverManagerDataSource(
+                    SharedDatabase.SERVER.jdbcUrl(), SharedDatabase.SERVER.user(), SharedDatabase.SERVER.password());
+        }
+
+        @Bean
+        JdbcTransactionManager transactions(@TidingsDataSource DataSource marked) {
+            return new JdbcTransactionManager(marked);
+        }
+    }
+
+    @Test
+    void the_schema_is_in_the_database_that_the_application_chose() {
+        new ApplicationContextRunner()
+                .withUserConfiguration(TwoDatabases.class, Annotated.class)
+                .withPropertyValues("spring.application.name=bell")
+                .run(context ->
+                        assertThat(schemas()).contains(context.getEnvironment().getProperty("tidings.store.schema")));
+    }
+
+    @Test
+    void a_store_of_the_application_is_refused() {
+        withDatabase
+                .withBean("ours", Store.class, InMemoryStore::create)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("defines its own Store, the bean 'ours'", "Leave the bean out"));
+    }
+
+    @Test
+    void a_disabled_starter_is_refused() {
+        withoutDatabase
+                .withPropertyValues("tidings.enabled=false")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("finds no Tidings"));
+    }
+
+    @Test
+    void a_broker_of_the_application_is_never_created() {
+        withoutDatabase
+                .withBean(Broker.class, () -> {
+                    throw new IllegalStateException("would connect to RabbitMQ");
+                })
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void without_a_database_messages_are_handled_and_failures_are_reported() {
+        var tooOften = new IllegalArgumentException("too often");
+        var bell = Subscription.of("bell.queue").on(Rung.class, (rung, tx) -> {
+            if (rung.data().times() == 3) throw tooOften;
+            tx.publish(new Rung(rung.data().times() + 1));
+        });
+        withoutDatabase.withBean(Subscription.class, () -> bell).run(context -> {
+            var messages = context.getBean(TestMessages.class);
+
+            messages.deliver(new Rung(1));
+
+            assertThatThrownBy(messages::awaitHandled)
+                    .hasMessageContaining("in bell.queue is a dead letter")
+                    .cause()
+                    .isSameAs(tooOften);
+            assertThat(messages.published()).containsExactly(new Rung(2), new Rung(3));
+            assertThatIllegalStateException().isThrownBy(messages::makeDue).withMessageContaining("without a store");
+            context.getBean(InMemoryBroker.class).stop();
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> messages.deliver(new Rung(1)))
+                    .withMessageContaining("is stopped");
+        });
+    }
+
+    @Test
+    void a_wait_that_runs_out_names_the_work_that_is_left() {
+        var answer = new CountDownLatch(1);
+        var bell = Subscription.of("bell.queue").on(Rung.class, (rung, tx) -> answer.await());
+        withoutDatabase.withBean(Subscription.class, () -> bell).run(context -> {
+            var messages = context.getBean(TestMessages.class);
+            messages.deliver(new Rung(1));
+            Awaitility.setDefaultTimeout(Duration.ofMillis(20));
+            try {
+                assertThatThrownBy(messages::awaitHandled)
+                        .hasMessageContainingAll("did not end", "bell.queue has 1 unhandled");
+            } finally {
+                Awaitility.setDefaultTimeout(Patience.OF_CONTRACTS);
+                answer.countDown();
+            }
+        });
+    }
+
+    private List<String> schemas() {
+        return jdbc.sql("select nspname from pg_namespace")
+                .query((row, number) -> row.getString(1))
+                .list();
+    }
+}

@@ -1,0 +1,1 @@
+create table if not exists member (id uuid primary key, name text not null);
