@@ -19,7 +19,8 @@ import org.springframework.context.annotation.Import;
  *   <li>Each application context creates its own schema for the tables of Tidings, and drops it when it closes. So
  *       cached contexts on one database do not take each other's work. Other schemas stay as they are.
  *   <li>Each test begins with empty queues and empty tables of Tidings. Tests that share a context run one at a time.
- *   <li>Retries, scheduled messages and timers of sagas wait for {@link TestMessages#makeDue()}.
+ *   <li>Retries, scheduled messages and timers of sagas wait for {@link TestMessages#makeDue()}. Recurring messages
+ *       never tick: deliver their record instead.
  * </ul>
  *
  * <p>The context does not start if the application defines its own {@code Tidings} or {@code Store} bean.

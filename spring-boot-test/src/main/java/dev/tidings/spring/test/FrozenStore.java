@@ -6,6 +6,7 @@ import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Schedule;
@@ -14,13 +15,15 @@ import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.testkit.ForwardingStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 
 /**
- * A store in which nothing becomes due by itself: it adds ten years to each delay. So a test counts the same attempts
- * on a slow machine, and a cached context does no work while the tests of another one run. Thread-safe.
+ * A store in which nothing becomes due by itself: it adds ten years to each delay, and the clock of recurring messages
+ * stands still. So a test counts the same attempts on a slow machine, and a cached context does no work while the tests
+ * of another one run. Thread-safe.
  */
 final class FrozenStore extends ForwardingStore implements DisposableBean {
 
@@ -33,6 +36,7 @@ final class FrozenStore extends ForwardingStore implements DisposableBean {
     private final OutboxParts outbox;
     private final Unhandled unhandled;
     private final SagaStore sagas;
+    private final Recurrences recurrences;
 
     FrozenStore(TestSchema schema) {
         super(schema.store());
@@ -45,6 +49,14 @@ final class FrozenStore extends ForwardingStore implements DisposableBean {
                 Ports.intercepted(UnhandledMessages.class, failed.messages(), FrozenStore::retryLater),
                 Ports.intercepted(Returns.class, failed.returns(), FrozenStore::retryLater));
         this.sagas = Ports.intercepted(SagaStore.class, schema.store().sagaStore(), FrozenStore::wakeLater);
+        var begin = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        this.recurrences = Ports.intercepted(
+                Recurrences.class, requireNonNull(schema.store().recurrences()), call -> {
+                    var result = call.proceed();
+                    return result instanceof Recurrences.Reading reading
+                            ? new Recurrences.Reading(reading.position(), begin)
+                            : result;
+                });
     }
 
     /** A saga repeats its timeout only because the machine was slow. That one leaves at once. */
@@ -108,6 +120,11 @@ final class FrozenStore extends ForwardingStore implements DisposableBean {
     @Override
     public SagaStore sagaStore() {
         return sagas;
+    }
+
+    @Override
+    public Recurrences recurrences() {
+        return recurrences;
     }
 
     @Override

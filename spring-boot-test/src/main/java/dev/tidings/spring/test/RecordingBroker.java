@@ -5,6 +5,8 @@ import dev.tidings.deadletter.DeadLetterHeaders;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
+import dev.tidings.spi.monitoring.EndedAttempt;
+import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.spring.test.Encodings.Encoding;
 import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.memory.InMemoryBroker;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The application's connection to the broker in memory. It records what the application publishes, and stands for all
  * other services: a message that no queue takes is confirmed. Thread-safe.
  */
-final class RecordingBroker extends ForwardingBroker {
+final class RecordingBroker extends ForwardingBroker implements TidingsListener {
 
     private static final PublishOutcome CONFIRMED = new PublishOutcome.Confirmed();
 
@@ -37,6 +40,7 @@ final class RecordingBroker extends ForwardingBroker {
     private final Map<String, OutgoingMessage> byId = new HashMap<>();
     private final Set<String> ofTest = new HashSet<>();
     private final List<Finding> deadLetters = new ArrayList<>();
+    private final Map<String, Finding> failedBroadcasts = new LinkedHashMap<>();
     private @Nullable Thread delivering;
     private long publishes;
     private long round;
@@ -92,6 +96,18 @@ final class RecordingBroker extends ForwardingBroker {
         var exception = properties.text(DeadLetterHeaders.EXCEPTION);
         if (exception != null) text += " (" + exception + ")";
         return deadLetters.add(new Finding.Failed(text, "dead letter " + deadLetters.size()));
+    }
+
+    /** A failed broadcast leaves no row and no dead letter. This call comes before its ack. */
+    @Override
+    public synchronized void attempted(EndedAttempt attempt) {
+        if (memory.queues().stream().noneMatch(queue -> queue.startsWith(attempt.queue() + ".tmp-"))) return;
+        var message = attempt.message();
+        var name = (message == null ? "a message" : message.type() + " id=" + message.id()) + " in " + attempt.queue();
+        if (attempt.result() != EndedAttempt.Result.FAILED) failedBroadcasts.remove(name);
+        else
+            failedBroadcasts.put(
+                    name, new Finding.Failed(name + " failed, and is dropped: " + attempt.error(), name + publishes));
     }
 
     /** Runs a publish of the test, which counts as that of another service. */
@@ -162,6 +178,7 @@ final class RecordingBroker extends ForwardingBroker {
 
     synchronized List<Finding> findings() {
         var findings = new ArrayList<>(deadLetters);
+        findings.addAll(failedBroadcasts.values());
         for (var queue : queues()) {
             int messages = messagesIn(queue);
             if (messages > 0)
@@ -203,6 +220,7 @@ final class RecordingBroker extends ForwardingBroker {
         byId.clear();
         ofTest.clear();
         deadLetters.clear();
+        failedBroadcasts.clear();
         encodings.clear();
     }
 }

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.CircuitBreaker;
-import dev.tidings.Message;
 import dev.tidings.Tidings;
 import dev.tidings.spring.test.Finding.Busy;
 import dev.tidings.spring.test.Finding.Failed;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -63,10 +63,14 @@ final class Settling {
         return awaitRest(() -> behindShutGates(findings()));
     }
 
-    /** Waits until the relay has published a message. */
-    void awaitSent(Message<?> message) {
-        var waiting = List.<Finding>of(new Busy(message + " is in the outbox", "", ""));
-        awaitRest(() -> broker.sentWithId(message.id()) == null ? waiting : List.of());
+    /**
+     * Waits until the look finds something.
+     *
+     * @param missing describes its absence
+     */
+    <T> T awaitFound(Supplier<Optional<T>> look, Supplier<String> missing) {
+        awaitRest(() -> look.get().isPresent() ? List.of() : List.of(new Busy(missing.get(), "", "")));
+        return look.get().orElseThrow();
     }
 
     /** Ends the work of a test, and removes all that it has left. */

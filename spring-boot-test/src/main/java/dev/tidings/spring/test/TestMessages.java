@@ -1,14 +1,18 @@
 package dev.tidings.spring.test;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.Command;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Tidings;
+import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PersonalComponent;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +68,8 @@ public final class TestMessages {
             broker.expectOfTest(stored);
             return stored;
         });
-        settling.awaitSent(message);
+        settling.awaitFound(
+                () -> Optional.ofNullable(broker.sentWithId(message.id())), () -> message + " is in the outbox");
         return message;
     }
 
@@ -101,22 +106,29 @@ public final class TestMessages {
     }
 
     /**
-     * Delivers the reply to the last published command that equals this one. Waits first, as {@link #awaitHandled()}
-     * does.
+     * Delivers the reply to the last published command that equals this one: that of a saga, or of a
+     * {@link dev.tidings.Requester} that waits on another thread. Waits first as {@link #awaitHandled()} does, and then
+     * for the command.
      *
-     * @throws AssertionError if the application has not published the command
+     * @throws AssertionError if the application does not publish the command
      */
     public <R> void reply(Command<R> command, R reply) {
         OpenTransaction.refuse("reply()");
-        var sent = publishedMessages(Record.class).reversed().stream()
-                .filter(message -> message.data().equals(command))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(
-                        "The application has not published " + command + ". It has published " + published() + "."));
+        settling.awaitSuccess();
+        var sent = settling.awaitFound(
+                () -> broker.published(List.of()).reversed().stream()
+                        .filter(message -> command.equals(message.data()))
+                        .findFirst(),
+                () -> command + " is not among the published messages "
+                        + broker.published(List.of()).stream()
+                                .map(Message::data)
+                                .toList());
         var options = PublishOptions.none().correlation(sent.correlation());
         for (var extension : sent.extensions().entrySet())
             options = options.extension(extension.getKey(), extension.getValue());
-        deliver((Record) reply, options);
+        var requester =
+                ReplyAddress.of(requireNonNull(broker.sentWithId(sent.id())).properties(), sent);
+        deliver((Record) reply, requester == null ? options : requester.onto(options));
     }
 
     /**

@@ -90,7 +90,8 @@ class ContextTest {
                         "inbox_consumer",
                         "inbox_horizon",
                         "outbox_lane",
-                        "outbox_relay"));
+                        "outbox_relay",
+                        "recurrence"));
     }
 
     static class TwoDatabases {
@@ -188,6 +189,24 @@ class ContextTest {
                 Awaitility.setDefaultTimeout(Patience.OF_CONTRACTS);
                 answer.countDown();
             }
+        });
+    }
+
+    @Test
+    void a_failed_broadcast_is_reported() {
+        var broken = new IllegalStateException("broken");
+        var bell = Subscription.of("bell.queue").broadcast().on(Rung.class, (rung, tx) -> {
+            throw broken;
+        });
+        withoutDatabase.withBean(Subscription.class, () -> bell).run(context -> {
+            var messages = context.getBean(TestMessages.class);
+
+            messages.deliver(new Rung(1));
+
+            assertThatThrownBy(messages::awaitHandled)
+                    .hasMessageContaining("in bell.queue failed, and is dropped")
+                    .cause()
+                    .isSameAs(broken);
         });
     }
 

@@ -1,6 +1,5 @@
 package dev.tidings.spring.test.club;
 
-
 import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.EventType;

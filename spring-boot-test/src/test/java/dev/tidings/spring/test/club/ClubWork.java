@@ -6,6 +6,7 @@ import static java.time.Duration.ofMinutes;
 
 import dev.tidings.Backoff;
 import dev.tidings.Ordering;
+import dev.tidings.Recurring;
 import dev.tidings.Subscription;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.saga.Saga;
@@ -23,6 +24,7 @@ import dev.tidings.spring.test.club.Club.UserMoved;
 import dev.tidings.spring.test.club.Club.VisitCounted;
 import dev.tidings.spring.test.club.Club.Visited;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -74,6 +76,12 @@ class ClubWork {
     @Bean
     Subscription echoes() {
         return Subscription.of("club.echo.queue").on(Echo.class, (echo, tx) -> tx.publish(new Echo()));
+    }
+
+    /** Would show up among the published messages of the tests, if it ticked. */
+    @Bean
+    Recurring everySecond() {
+        return Recurring.of("bell", "* * * * * *", ZoneOffset.UTC, Visited.class, tick -> new Visited("a tick"));
     }
 
     @Bean

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.Correlation;
 import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
+import dev.tidings.Requester;
 import dev.tidings.Tidings;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.eventstore.ExpectedVersion;
@@ -37,6 +38,7 @@ import dev.tidings.spring.test.club.Club.WelcomeSent;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -208,10 +210,12 @@ class TestMessagesTest {
     }
 
     @Test
-    void a_reply_needs_its_command() {
-        assertThatThrownBy(() -> messages.reply(new ChargeFee(ADA), new Charged()))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("has not published ChargeFee");
+    void a_request_gets_the_reply_of_the_test(@Autowired Requester requester) {
+        var reply = CompletableFuture.supplyAsync(() -> requester.request(new ChargeFee(ADA), Duration.ofHours(1)));
+
+        messages.reply(new ChargeFee(ADA), new Charged());
+
+        assertThat(reply.join()).isEqualTo(new Charged());
     }
 
     @Test
