@@ -3,9 +3,11 @@ package dev.tidings.json;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ser.BeanPropertyWriter;
@@ -19,26 +21,47 @@ final class ElementNulls extends ValueSerializerModifier {
     @Override
     public List<BeanPropertyWriter> changeProperties(
             SerializationConfig config, BeanDescription.Supplier data, List<BeanPropertyWriter> properties) {
-        properties.replaceAll(
-                each -> DeclaredNulls.refusesNullElements(each.getMember()) ? new WithoutNulls(each) : each);
+        properties.replaceAll(each -> {
+            boolean refusesNulls = DeclaredNulls.refusesNullElements(each.getMember());
+            var generator = OwnTexts.generatorOf(each);
+            return refusesNulls || generator != null
+                    ? new Checked(each, each.getFullName(), refusesNulls, generator)
+                    : each;
+        });
         return properties;
     }
 
-    private static final class WithoutNulls extends BeanPropertyWriter {
+    /** Also serves {@link OwnTexts}, because one subclass of Jackson's writer cannot wrap another. */
+    private static final class Checked extends BeanPropertyWriter {
 
         private static final long serialVersionUID = 1;
 
-        WithoutNulls(BeanPropertyWriter usual) {
-            super(usual);
+        private final boolean refusesNulls;
+        private final transient @Nullable UnaryOperator<JsonGenerator> generator;
+
+        Checked(
+                BeanPropertyWriter usual,
+                PropertyName name,
+                boolean refusesNulls,
+                @Nullable UnaryOperator<JsonGenerator> generator) {
+            super(usual, name);
+            this.refusesNulls = refusesNulls;
+            this.generator = generator;
+        }
+
+        /** Jackson renames a property for the prefix of {@code @JsonUnwrapped}. */
+        @Override
+        protected BeanPropertyWriter _new(PropertyName name) {
+            return new Checked(this, name, refusesNulls, generator);
         }
 
         @Override
         public void serializeAsProperty(Object data, JsonGenerator json, SerializationContext context)
                 throws Exception {
-            if (hasNull(get(data)))
+            if (refusesNulls && hasNull(get(data)))
                 throw new InvalidDataException(
                         json, "contains null, and no reader would accept it. Allow null with @Nullable at the element");
-            super.serializeAsProperty(data, json, context);
+            super.serializeAsProperty(data, generator == null ? json : generator.apply(json), context);
         }
 
         private static boolean hasNull(@Nullable Object container) {

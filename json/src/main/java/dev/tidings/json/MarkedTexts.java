@@ -39,15 +39,15 @@ final class MarkedTexts extends ValueSerializerModifier {
         return written.startsWith(ESCAPED) ? MARK + written.substring(ESCAPED.length()) : written;
     }
 
-    private static String written(String text) {
+    static String written(String text) {
         return isEncrypted(text) || text.startsWith(ESCAPED) ? ESCAPED + text.substring(MARK.length()) : text;
     }
 
-    /** Leaves a serializer of the application alone. */
     @Override
     public ValueSerializer<?> modifySerializer(
             SerializationConfig config, BeanDescription.Supplier data, ValueSerializer<?> usual) {
-        return usual instanceof StringSerializer ? new Escaping() : usual;
+        if (usual instanceof StringSerializer) return new Escaping();
+        return data.getBeanClass() == String.class ? OwnTexts.escaping(usual) : usual;
     }
 
     /** Returns the counterpart for types that are written as a text. Jackson passes their creator the raw text. */
@@ -94,7 +94,7 @@ final class MarkedTexts extends ValueSerializerModifier {
 
         @Override
         public void serialize(String text, JsonGenerator json, SerializationContext context) {
-            json.writeString(written(text));
+            json.writeString(OwnTexts.decides(json) ? text : written(text));
         }
 
         /** A text never has a type id. */
