@@ -27,6 +27,10 @@ final class Refusals {
 
     private static final int LONGEST_PATH = 256;
 
+    private static final String AFTER_ERASURE = ". After an erasure it gets \"" + Personal.ERASED
+            + "\" for a personal text, and null for other personal data. Accept these, or choose a valid text with"
+            + " @Personal(erased = …)";
+
     private Refusals() {}
 
     /** Returns the refusal of a body that is not one JSON document within the limits. */
@@ -70,7 +74,8 @@ final class Refusals {
                 "is refused by its constructor"
                         + (refused.getCause() == null
                                 ? ""
-                                : " (" + refused.getCause().getClass().getSimpleName() + ")");
+                                : " (" + refused.getCause().getClass().getSimpleName() + ")")
+                        + (hasPersonalComponent(refused.getType().getRawClass()) ? AFTER_ERASURE : "");
             case InvalidFormatException wrong ->
                 "is not a valid " + wrong.getTargetType().getSimpleName();
             case InputCoercionException number

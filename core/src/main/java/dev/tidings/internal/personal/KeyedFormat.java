@@ -43,7 +43,7 @@ public final class KeyedFormat implements MessageFormat {
 
     private record Reader(MessageFormat format, boolean lacksKey) {}
 
-    private record Keys(PersonalKeys stored, MasterKeys masters) {}
+    private record Keys(PersonalKeys stored, MasterKeys masters, ErasureTrial trial) {}
 
     private KeyedFormat(
             MessageFormat format,
@@ -72,7 +72,7 @@ public final class KeyedFormat implements MessageFormat {
                         + " and set tidings.personal-data.master-keys, or Tidings.builder().masterKeys(…).");
         }
         var masters = masterKeys.isEmpty() ? null : new MasterKeys(masterKeys);
-        var keys = stored == null || masters == null ? null : new Keys(stored, masters);
+        var keys = stored == null || masters == null ? null : new Keys(stored, masters, new ErasureTrial(format));
         return new KeyedFormat(format, keys, null, null);
     }
 
@@ -121,12 +121,12 @@ public final class KeyedFormat implements MessageFormat {
 
     @Override
     public Encoded encode(Message<?> message) {
-        return toWrite(message.data().getClass()).encode(message);
+        return tried(message.data(), toWrite(message.data().getClass()).encode(message));
     }
 
     @Override
     public Encoded encodeBinary(Message<?> message) {
-        return toWrite(message.data().getClass()).encodeBinary(message);
+        return tried(message.data(), toWrite(message.data().getClass()).encodeBinary(message));
     }
 
     @Override
@@ -141,7 +141,13 @@ public final class KeyedFormat implements MessageFormat {
 
     @Override
     public String encodeData(Record data) {
-        return toWrite(data.getClass()).encodeData(data);
+        return tried(data, toWrite(data.getClass()).encodeData(data));
+    }
+
+    private <T> T tried(Object data, T written) {
+        if (!used.isEmpty() && keys != null && data instanceof Record record && PersonalComponent.isIn(data.getClass()))
+            keys.trial().run(record, () -> toWrite(record.getClass()));
+        return written;
     }
 
     private MessageFormat toWrite(Class<?> record) {
