@@ -91,6 +91,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- The services that a test replaces. The version of Spring Boot. -->
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
+      <version>4.1.2</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>

@@ -1,0 +1,3 @@
+package com.acme;
+
+public record Gift(long customerId, String email) {}

@@ -1,0 +1,5 @@
+package com.acme;
+
+import java.math.BigDecimal;
+
+public record Invoice(long customerId, BigDecimal total) {}
