@@ -63,7 +63,7 @@ public final class AsyncApi {
                 Stream.concat(sent.stream(), received.stream()).distinct().toList()) {
             channels.set(contract.type(), channel(contract));
             messages.set(contract.type(), message(contract));
-            schemas.set(className(contract) + "Message", envelope(contract));
+            if (!BinaryForm.headersOf(contract).isObject()) schemas.set(className(contract) + "Message", envelope(contract));
             addSchemas(schemas, contract);
         }
         return JSON.writeValueAsString(document) + "\n";
@@ -95,8 +95,23 @@ public final class AsyncApi {
 
     private static ObjectNode message(Contract contract) {
         var message = JSON.createObjectNode().put("name", contract.type()).put("title", contract.type());
-        message.putObject("payload").put("$ref", SCHEMAS + className(contract) + "Message");
+        boolean isBinary = BinaryForm.headersOf(contract).isObject();
+        if (isBinary) message.put("contentType", "application/json").set("headers", headers(contract));
+        message.putObject("payload").put("$ref", SCHEMAS + className(contract) + (isBinary ? "" : "Message"));
         return message;
+    }
+
+    private static ObjectNode headers(Contract contract) {
+        var schema = JSON.createObjectNode().put("type", "object");
+        var headers = schema.putObject("properties");
+        headers.putObject("cloudEvents_specversion").put("const", "1.0");
+        headers.putObject("cloudEvents_id").put("type", "string");
+        headers.putObject("cloudEvents_source").put("type", "string").put("format", "uri-reference");
+        headers.putObject("cloudEvents_type").put("const", contract.type());
+        headers.putObject("cloudEvents_time").put("type", "string").put("format", "date-time");
+        for (var declared : BinaryForm.headersOf(contract).properties())
+            headers.putObject(declared.getKey()).set("const", declared.getValue());
+        return schema;
     }
 
     private static ObjectNode envelope(Contract contract) {

@@ -64,7 +64,7 @@ public record Contract(
                 type.routingKey(),
                 SubjectName.of(type.dataClass(), mapper),
                 type.mustRoute(),
-                SchemaJson.write(ShapeReader.read(type.dataClass(), mapper)),
+                BinaryForm.addedTo(SchemaJson.write(ShapeReader.read(type.dataClass(), mapper)), type),
                 List.of());
     }
 
@@ -123,6 +123,7 @@ public record Contract(
                 && routingKey.equals(other.routingKey)
                 && subject.equals(other.subject)
                 && mustRoute == other.mustRoute
+                && BinaryForm.headersOf(this).equals(BinaryForm.headersOf(other))
                 && isSame(described(), other.described());
     }
 

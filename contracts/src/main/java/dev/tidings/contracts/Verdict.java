@@ -49,6 +49,7 @@ public record Verdict(Change change, List<Misfit> forOldReaders, List<Misfit> fo
         }
         var warnings = new ArrayList<String>();
         boolean isRouted = Routes.compare(latest, now, warnings);
+        BinaryForm.compare(latest, now, warnings);
         for (var doubt : doubts) warnings.add(doubt.toString());
         warnings.addAll(unrecorded);
         warnings.addAll(Renames.between(known, shape));

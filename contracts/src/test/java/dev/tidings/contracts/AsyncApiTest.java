@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.tidings.BinaryMode;
 import tools.jackson.databind.json.JsonMapper;
 
 class AsyncApiTest {
@@ -28,6 +29,7 @@ class AsyncApiTest {
     record OrderPlaced(@Subject String order, List<Line> lines) {}
 
     @CommandType("order.cancel")
+    @BinaryMode(headers = "__TypeId__=com.acme.CancelOrder")
     record CancelOrder(@Subject String order) implements Command<Cancelled> {}
 
     @ReplyType("order.cancelled")
