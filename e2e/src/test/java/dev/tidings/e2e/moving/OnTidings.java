@@ -45,6 +45,9 @@ final class OnTidings {
                 .run(
                         "--spring.config.location=classpath:moving/" + service + ".yaml",
                         "--spring.application.name=" + service,
+                        "--management.otlp.metrics.export.enabled=false",
+                        "--management.tracing.export.enabled=false",
+                        "--management.logging.export.enabled=false",
                         "--spring.flyway.enabled=false",
                         "--spring.datasource.url=" + database.jdbcUrl(),
                         "--spring.datasource.username=" + database.user(),
