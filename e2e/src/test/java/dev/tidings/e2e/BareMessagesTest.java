@@ -331,6 +331,18 @@ class BareMessagesTest {
     }
 
     @Test
+    void a_message_that_the_broker_has_dead_lettered_has_its_first_routing_key() {
+        start(customers().typeFrom(routingKey()).atLeastOnce());
+        var deaths = List.of(
+                Map.of("exchange", "retries", "routing-keys", List.of("wait")),
+                Map.of("exchange", "customers", "routing-keys", List.of("created")));
+
+        send("", QUEUE, MessageProperties.none().headers(Map.of("x-death", deaths)), ADA);
+
+        assertThat(take(handled).type()).isEqualTo("customer.created");
+    }
+
+    @Test
     void a_subscription_that_would_lose_a_guarantee_does_not_start() {
         var refusals = Map.of(
                 byHeader(), "duplicates cannot be detected",
