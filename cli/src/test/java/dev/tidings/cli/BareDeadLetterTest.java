@@ -54,10 +54,11 @@ class BareDeadLetterTest {
             other.start();
             var properties = MessageProperties.none().headers(Map.of("kind", "customer.created"));
             other.publish(new OutgoingMessage("", "mail.customers", properties, body.getBytes(UTF_8)));
-            var number = await().until(() -> tidings.deadLetters().list(UnhandledFilter.ALL, 0, 1), all -> !all.isEmpty())
-                            .getFirst()
-                            .id()
-                    + "";
+            var number =
+                    await().until(() -> tidings.deadLetters().list(UnhandledFilter.ALL, 0, 1), all -> !all.isEmpty())
+                                    .getFirst()
+                                    .id()
+                            + "";
             var operator = parts.atDatabase();
 
             assertThat(operator.run("dlq", "show", number, "--schema", schema).out())

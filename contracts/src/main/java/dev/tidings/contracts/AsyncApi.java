@@ -63,7 +63,8 @@ public final class AsyncApi {
                 Stream.concat(sent.stream(), received.stream()).distinct().toList()) {
             channels.set(contract.type(), channel(contract));
             messages.set(contract.type(), message(contract));
-            if (!BinaryForm.headersOf(contract).isObject()) schemas.set(className(contract) + "Message", envelope(contract));
+            if (!BinaryForm.headersOf(contract).isObject())
+                schemas.set(className(contract) + "Message", envelope(contract));
             addSchemas(schemas, contract);
         }
         return JSON.writeValueAsString(document) + "\n";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.tidings.BinaryMode;
 import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.EventType;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.tidings.BinaryMode;
 import tools.jackson.databind.json.JsonMapper;
 
 class AsyncApiTest {

@@ -20,15 +20,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
-import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -156,11 +156,10 @@ class MoveFromSpringAmqpTest {
 
     /** Waits for customers who have gone round the whole ring, with exactly these services on Tidings. */
     private void awaitTraffic(Set<String> moved) {
-        var customers = jdbc.sql("""
+        var customers =
+                jdbc.sql("""
             select count(*) from (select from entry group by customer
-            having count(*) >= 4 and bool_and((library = ?) = (service = any (string_to_array(?, ','))))) done""")
-                .params(OnTidings.NAME, String.join(",", moved))
-                .query(Long.class);
+            having count(*) >= 4 and bool_and((library = ?) = (service = any (string_to_array(?, ','))))) done""").params(OnTidings.NAME, String.join(",", moved)).query(Long.class);
         long before = customers.single();
         await().until(() -> load.isDone() || customers.single() >= before + CUSTOMERS_PER_STEP);
         if (load.isDone()) throw new AssertionError("a registration failed", load.exceptionNow());

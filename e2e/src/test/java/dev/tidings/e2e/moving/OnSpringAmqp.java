@@ -49,21 +49,20 @@ final class OnSpringAmqp {
         var context = new AnnotationConfigApplicationContext();
         context.registerBean(Books.class, () -> books);
         context.registerBean(CachingConnectionFactory.class, () -> new CachingConnectionFactory(broker));
-        var topology =
-                switch (service) {
-                    case "customers" -> {
-                        context.register(Customers.class);
-                        yield topology(CUSTOMERS, BILLING, "customers.invoices", "");
-                    }
-                    case "orders" -> {
-                        context.register(Orders.class);
-                        yield topology(ORDERS, CUSTOMERS, "orders.customers", "customer.*");
-                    }
-                    default -> {
-                        context.register(Billing.class);
-                        yield topology(BILLING, ORDERS, "billing.orders", "placed", "gift");
-                    }
-                };
+        var topology = switch (service) {
+            case "customers" -> {
+                context.register(Customers.class);
+                yield topology(CUSTOMERS, BILLING, "customers.invoices", "");
+            }
+            case "orders" -> {
+                context.register(Orders.class);
+                yield topology(ORDERS, CUSTOMERS, "orders.customers", "customer.*");
+            }
+            default -> {
+                context.register(Billing.class);
+                yield topology(BILLING, ORDERS, "billing.orders", "placed", "gift");
+            }
+        };
         context.registerBean(Declarables.class, () -> topology);
         context.register(Amqp.class);
         context.refresh();

@@ -10,8 +10,8 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import org.springframework.beans.factory.ObjectProvider;
 import java.util.function.Function;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,12 +31,11 @@ final class OnTidings {
 
     static ConfigurableApplicationContext start(
             String service, URI broker, EmbeddedDatabase database, Function<JdbcClient, Books> books) {
-        Class<?> handlers =
-                switch (service) {
-                    case "customers" -> Customers.class;
-                    case "orders" -> Orders.class;
-                    default -> Billing.class;
-                };
+        Class<?> handlers = switch (service) {
+            case "customers" -> Customers.class;
+            case "orders" -> Orders.class;
+            default -> Billing.class;
+        };
         return new SpringApplicationBuilder(Application.class, handlers)
                 .web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
