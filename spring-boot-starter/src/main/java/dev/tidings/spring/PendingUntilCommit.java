@@ -1,5 +1,8 @@
 package dev.tidings.spring;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.spi.PendingBatch;
 import java.util.IdentityHashMap;
 import java.util.function.Function;
@@ -20,6 +23,7 @@ final class PendingUntilCommit implements TransactionSynchronization {
     private final Flushing flushing;
     private final IdentityHashMap<Object, Integer> sizesAtSavepoints = new IdentityHashMap<>();
     private @Nullable PendingBatch messages;
+    private @Nullable UsedKeys keys;
     private boolean leavesLast;
     private boolean released;
     private boolean over;
@@ -36,6 +40,18 @@ final class PendingUntilCommit implements TransactionSynchronization {
     static @Nullable PendingBatch ofThread() {
         var held = registered();
         return held == null || held.over ? null : held.messages(() -> held.holding.apply(held.transaction));
+    }
+
+    /**
+     * Returns the keys of personal data for a read, or null where {@link #ofThread} does. Creates no batch, because the
+     * transaction may belong to another database.
+     */
+    static @Nullable UsedKeys keysOfThread() {
+        var held = registered();
+        if (held == null || held.over) return null;
+        if (held.messages instanceof UsedKeys.Holder batch) return batch.usedKeys();
+        if (held.keys == null) held.keys = new UsedKeys();
+        return held.keys;
     }
 
     /**
@@ -96,6 +112,8 @@ final class PendingUntilCommit implements TransactionSynchronization {
     private PendingBatch messages(Supplier<PendingBatch> begin) {
         if (messages == null) {
             messages = begin.get();
+            if (keys != null && messages instanceof UsedKeys.Holder batch)
+                requireNonNull(batch.usedKeys()).continueFrom(keys);
             if (released) messages.release(this::writeChanges);
         }
         return messages;

@@ -1,5 +1,6 @@
 package dev.tidings.spring;
 
+import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
@@ -16,7 +17,7 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Spring transactions for handlers, so that JdbcClient and JPA share the connection. */
-final class SpringTransactions implements Transactions {
+final class SpringTransactions implements Transactions, UsedKeys.Holder {
 
     private final PlatformTransactionManager manager;
     private final Flushing flushing;
@@ -57,6 +58,11 @@ final class SpringTransactions implements Transactions {
     @Override
     public boolean havePersistenceContext() {
         return flushing.needed();
+    }
+
+    @Override
+    public @Nullable UsedKeys usedKeys() {
+        return PendingUntilCommit.keysOfThread();
     }
 
     /** Recognizes Spring's exceptions, because a JPA provider may not wrap an SQLException. */

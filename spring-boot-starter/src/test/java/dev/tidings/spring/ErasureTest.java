@@ -10,8 +10,11 @@ import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.sailors.SailorNamed;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.transaction.support.TransactionOperations;
 
 /** A Spring transaction keeps its key for a person from one call to the next. */
@@ -50,6 +53,41 @@ class ErasureTest {
                     assertThat(events.read(CREW, 0, 10))
                             .extracting(event -> ((SailorNamed) event.data()).name())
                             .containsExactly(Personal.ERASED, Personal.ERASED, Personal.ERASED, "Jason");
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_name_from_a_plain_read_gets_no_new_key(boolean hasWrittenBefore) {
+        var sailor = "orpheus-" + hasWrittenBefore;
+        var stream = StreamId.of("crew", sailor);
+        database.under(harbour.application(), POOL + 1)
+                .withPropertyValues("tidings.personal-data.master-keys=AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=")
+                .withPropertyValues("tidings.scan-packages=dev.tidings.sailors")
+                .run(context -> {
+                    var tidings = context.getBean(Tidings.class);
+                    var events = tidings.events();
+                    var tx = context.getBean(Transaction.class);
+                    var transactions = context.getBean(TransactionOperations.class);
+                    var named = List.of(new SailorNamed(sailor, "Orpheus"));
+                    transactions.executeWithoutResult(
+                            status -> events.append(tx, stream, ExpectedVersion.any(), named));
+
+                    transactions.executeWithoutResult(status -> {
+                        if (hasWrittenBefore) tx.cancel("nothing");
+                        var read = (SailorNamed)
+                                events.read(stream, 0, 1).getFirst().data();
+                        CompletableFuture.runAsync(
+                                        () -> tidings.inTransaction(other -> events.erasePerson(other, sailor)))
+                                .join();
+                        events.append(tx, stream, ExpectedVersion.any(), List.of(read));
+                    });
+                    transactions.executeWithoutResult(
+                            status -> events.append(tx, stream, ExpectedVersion.any(), named));
+
+                    assertThat(events.read(stream, 0, 10))
+                            .extracting(event -> ((SailorNamed) event.data()).name())
+                            .containsExactly(Personal.ERASED, Personal.ERASED, "Orpheus");
                 });
     }
 }

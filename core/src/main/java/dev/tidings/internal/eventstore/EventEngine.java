@@ -52,6 +52,7 @@ public final class EventEngine {
                 store,
                 parts.codec(),
                 format,
+                parts.work(),
                 parts.environment(),
                 this::define,
                 () -> runners.forEach(ProjectionRunner::expectEvents)));

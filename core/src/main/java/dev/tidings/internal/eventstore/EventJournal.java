@@ -14,6 +14,7 @@ import dev.tidings.eventstore.StreamConflictException;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
@@ -58,6 +59,7 @@ final class EventJournal implements EventStore {
             Store store,
             EventCodec codec,
             KeyedFormat format,
+            UnitOfWork work,
             Environment environment,
             BeforeAppend before,
             Runnable after) {}
@@ -119,6 +121,10 @@ final class EventJournal implements EventStore {
     public List<StoredEvent<?>> read(StreamId stream, long after, int limit) {
         if (limit < 1 || limit > LONGEST_PAGE)
             throw new IllegalArgumentException("A page has 1 to " + LONGEST_PAGE + " events, not " + limit + ".");
+        return UsedKeys.reading(parts.work(), () -> readPages(stream, after, limit));
+    }
+
+    private List<StoredEvent<?>> readPages(StreamId stream, long after, int limit) {
         var events = new ArrayList<StoredEvent<?>>();
         while (events.size() < limit) {
             int wanted = Math.min(limit - events.size(), READ_AT_ONCE);

@@ -118,6 +118,13 @@ public final class UsedKeys {
         return OF_THREAD.get() != null;
     }
 
+    /** Runs a read as a part of the thread's running work, or else of a transaction that a framework has begun. */
+    public static <R extends @Nullable Object, X extends Exception> R reading(Object transactions, Work<R, X> work)
+            throws X {
+        var known = OF_THREAD.get() == null && transactions instanceof Holder holder ? holder.usedKeys() : null;
+        return known == null ? work.run() : known.during(work);
+    }
+
     /** Returns the keys of the thread's running work, or else those of the transaction. */
     public static UsedKeys of(Transaction tx) {
         var known = OF_THREAD.get();
@@ -129,6 +136,12 @@ public final class UsedKeys {
     static UsedKeys ofThread() {
         var running = OF_THREAD.get();
         return running == null ? new UsedKeys() : running;
+    }
+
+    /** Takes over the keys that the same transaction has used before these existed. */
+    public void continueFrom(UsedKeys earlier) {
+        byPerson.putAll(earlier.byPerson);
+        earlier.decrypted.forEach(this::decrypted);
     }
 
     public boolean isEmpty() {

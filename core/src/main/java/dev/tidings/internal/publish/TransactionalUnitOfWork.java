@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs work in a database transaction. It collects the messages, and hands them to the strategy just before the commit.
  */
-final class TransactionalUnitOfWork implements UnitOfWork {
+final class TransactionalUnitOfWork implements UnitOfWork, UsedKeys.Holder {
 
     private final Transactions transactions;
     private final MessageFactory factory;
@@ -57,6 +57,11 @@ final class TransactionalUnitOfWork implements UnitOfWork {
     @Override
     public Interception interception() {
         return factory.interception();
+    }
+
+    @Override
+    public @Nullable UsedKeys usedKeys() {
+        return transactions instanceof UsedKeys.Holder holder ? holder.usedKeys() : null;
     }
 
     private PendingBatch hold(Supplier<Connection> connection) {
