@@ -19,10 +19,10 @@ public interface Sagas {
     @Nullable
     SagaView find(UUID id);
 
-    /** Returns matching sagas, the newest first. */
+    /** Returns matching sagas, the newest first. Each has its state, so choose a limit that fits into the heap. */
     List<SagaView> list(SagaFilter filter, int limit);
 
-    /** Returns the log of a saga, the oldest entry first. */
+    /** Returns the whole log of a saga, the oldest entry first: one entry for each reply, timeout and request. */
     List<SagaTransition> log(UUID id);
 
     /**

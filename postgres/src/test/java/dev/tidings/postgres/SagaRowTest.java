@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.saga.SagaStatus;
+import dev.tidings.saga.Sagas.SagaFilter;
 import dev.tidings.spi.store.KeptProgress;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
@@ -76,6 +77,23 @@ class SagaRowTest {
         assertThat(world.texts(
                         "select coalesce(changed::text, 'nothing') from {schema}.saga_transition order by revision"))
                 .containsExactly("{\"a\": 1, \"b\": 1}", "{\"b\": 2}", "nothing");
+    }
+
+    @Test
+    void large_states_shorten_neither_the_list_nor_the_log() throws Exception {
+        world.execute("""
+            insert into {schema}.saga (id, name, version, key, status, state, progress, correlation_id)
+            select gen_random_uuid(), 'order', 1, n, 'RUNNING', jsonb_build_object('x', repeat('x', 600000)), '{}', 'c'
+              from generate_series(1, 4) n""");
+        begin(now);
+        try (var connection = transaction()) {
+            for (int i = 0; i < 3; i++)
+                store().change(connection, kept(i, now, "{\"a\": \"" + "x".repeat(600_000) + i + "\"}"), ENTRY);
+            connection.commit();
+        }
+
+        assertThat(world.store().sagas().list(SagaFilter.ALL, 4)).hasSize(4);
+        assertThat(world.store().sagas().log(id)).hasSize(3);
     }
 
     private void begin(Instant due) throws SQLException {
