@@ -15,6 +15,8 @@
 
   <modules>
     <module>plain-java</module>
+    <module>spring-jpa</module>
+    <module>beside-spring-amqp</module>
     <module>saga</module>
     <module>event-store</module>
   </modules>
@@ -23,10 +25,22 @@
     <compiler.checks>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity</compiler.checks>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>${spring-boot.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>
-      <artifactId>tidings-spring-boot-starter</artifactId>
+      <artifactId>tidings-spring-boot-test</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
@@ -35,6 +49,18 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-test</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
     </dependency>
     <!-- The compiler looks for the annotations of PostgreSQL's driver. -->
     <dependency>
