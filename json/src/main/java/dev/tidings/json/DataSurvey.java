@@ -11,6 +11,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
+import dev.tidings.internal.records.KotlinMetadata;
 import dev.tidings.internal.records.Nullness;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -251,7 +252,9 @@ final class DataSurvey {
         var inclusion = config.getDefaultInclusion(
                 record.getRawClass(), component.getRawClass(), config.getDefaultPropertyInclusion());
         var value = inclusion.getValueInclusion();
-        return !(ALL.contains(value) || ALL_PRESENT.contains(value))
+        // Jackson's module for Kotlin reads a missing member as its default value.
+        var isMissingNull = ALL_PRESENT.contains(value) && !KotlinMetadata.isOn(record.getRawClass());
+        return !(ALL.contains(value) || isMissingNull)
                 || (component.isMapLikeType() && !ALL.contains(inclusion.getContentInclusion()));
     }
 

@@ -1,5 +1,6 @@
 package dev.tidings.json;
 
+import dev.tidings.internal.records.KotlinMetadata;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -91,6 +92,8 @@ record Difference(String path, String fault) {
             var type = written.getClass();
             if (type != read.getClass()) return otherClass(nameOf(written), read);
             if (type.isArray()) return inOrder(elementsOf(written), elementsOf(read));
+            if (KotlinMetadata.isObject(type))
+                return here("would be read back as another instance. Write: data object " + type.getSimpleName());
             return declaresEquals(type) ? here(OTHER_VALUE) : inFields(written, read);
         }
 

@@ -1,6 +1,7 @@
 package dev.tidings.json;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.records.RecordAdvice;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
@@ -94,7 +95,8 @@ final class ReadableData {
     private ConfigurationException withoutCreator(SettableBeanProperty component, BeanDeserializerBase bean) {
         return new ConfigurationException(dataClass.getName() + " cannot be read from JSON: the component "
                 + component.getName() + " has the class " + bean.handledType().getName()
-                + ", which Jackson cannot create. Make it a record, or give it a @JsonCreator.");
+                + ", which Jackson cannot create. Make it a record, or give it a @JsonCreator"
+                + RecordAdvice.on(bean.handledType()) + ".");
     }
 
     private ConfigurationException unreadable(SettableBeanProperty component, AbstractDeserializer none) {

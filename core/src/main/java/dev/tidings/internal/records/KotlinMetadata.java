@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.lang.annotation.Annotation;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,13 @@ public final class KotlinMetadata {
     /** Returns whether Kotlin's compiler has made a class. */
     public static boolean isOn(Class<?> type) {
         return metadataOf(type) != null;
+    }
+
+    /** Returns whether a class is an {@code object} of Kotlin, which has one instance. */
+    public static boolean isObject(Class<?> type) {
+        return isOn(type)
+                && Stream.of(type.getDeclaredFields())
+                        .anyMatch(field -> field.getName().equals("INSTANCE") && field.getType() == type);
     }
 
     /** Returns the parameters of the primary constructor, or none for a class of Java. */

@@ -96,6 +96,8 @@ class KotlinTypesTest {
 
     data object Cash : Payment
 
+    object Voucher : Payment
+
     @JvmInline
     value class Sku(val text: String)
 
@@ -112,6 +114,12 @@ class KotlinTypesTest {
 
         assertReadBack(Paid(listOf(Card(null), Cash), isGift = true, isNew = true))
         assertReadBack(Line(Sku("tea"), null))
+    }
+
+    @Test
+    fun `an object without data is refused, because a reader would get a second instance`() {
+        assertThatThrownBy { format.encodeData(Paid(listOf(Voucher), isGift = false, isNew = false)) }
+            .hasMessageContaining("Write: data object Voucher")
     }
 
     @JvmRecord
@@ -133,6 +141,12 @@ class KotlinTypesTest {
     @JvmRecord
     data class Invited(val user: UserCreated)
 
+    data class Address(val street: String, val city: String)
+
+    @EventType("user.moved")
+    @JvmRecord
+    data class Moved(val address: Address)
+
     @Test
     fun `the error for a plain data class shows what to write`() {
         val advice = "Write: @JvmRecord data class UserCreated(val id: …, val email: …)"
@@ -140,6 +154,8 @@ class KotlinTypesTest {
         assertThatThrownBy { MessageTypes.of(UserCreated::class.java) }.hasMessageContaining(advice)
         assertThatThrownBy { format.encodeData(Invited(UserCreated("7", "ada@example.org"))) }
             .hasMessageContainingAll("email has @Personal", advice)
+        assertThatThrownBy { format.requireReadable(MessageTypes.of(Moved::class.java)) }
+            .hasMessageContaining("Write: @JvmRecord data class Address(val street: …, val city: …)")
         assertThatThrownBy { MessageTypes.of(Cash::class.java) }.hasMessageContaining("a record needs a property")
     }
 }
