@@ -35,6 +35,11 @@
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-postgres</artifactId>
     </dependency>
+    <dependency> <!-- a pool of connections -->
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>7.1.0</version>
+    </dependency>
     <dependency> <!-- prints the log -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>

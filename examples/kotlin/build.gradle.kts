@@ -12,6 +12,7 @@ dependencies {
     implementation("dev.tidings:tidings-json")
     implementation("dev.tidings:tidings-rabbitmq")
     implementation("dev.tidings:tidings-postgres")
+    implementation("com.zaxxer:HikariCP:7.1.0") // a pool of connections
     runtimeOnly("org.slf4j:slf4j-simple:2.0.18") // prints the log
 
     testImplementation("dev.tidings:tidings-embedded") // a broker and a database without an installation

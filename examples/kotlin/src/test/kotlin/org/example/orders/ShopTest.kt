@@ -1,5 +1,6 @@
 package org.example.orders
 
+import com.zaxxer.hikari.HikariDataSource
 import dev.tidings.embedded.EmbeddedBroker
 import dev.tidings.embedded.EmbeddedDatabase
 import dev.tidings.eventstore.ExpectedVersion
@@ -15,7 +16,6 @@ import kotlin.random.Random
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.io.TempDir
-import org.postgresql.ds.PGSimpleDataSource
 
 class ShopTest {
 
@@ -48,11 +48,12 @@ class ShopTest {
         val postgres = EmbeddedDatabase.at(data.resolve("database")).programs(Path.of("build", "postgresql")).port(0)
         EmbeddedBroker.at(data.resolve("broker")).port(0).start().use { broker ->
             postgres.start().use { database ->
-                val dataSource = PGSimpleDataSource()
-                dataSource.setUrl(database.jdbcUrl())
-                dataSource.user = database.user()
-                dataSource.password = database.password()
-                test(broker.uri(), dataSource)
+                HikariDataSource().use { pool ->
+                    pool.jdbcUrl = database.jdbcUrl()
+                    pool.username = database.user()
+                    pool.password = database.password()
+                    test(broker.uri(), pool)
+                }
             }
         }
     }

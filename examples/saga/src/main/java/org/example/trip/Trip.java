@@ -4,6 +4,7 @@ import static dev.tidings.saga.Outcome.fail;
 import static dev.tidings.saga.Outcome.proceed;
 
 import dev.tidings.saga.Saga;
+import java.time.Duration;
 import org.example.trip.Messages.BookFlight;
 import org.example.trip.Messages.BookRoom;
 import org.example.trip.Messages.CancelFlight;
@@ -17,6 +18,9 @@ import org.example.trip.Messages.TripRequested;
 /** The state of the saga. */
 public record Trip(String id, String city) {
 
+    /** If a participant is silent for this long, the saga undoes the trip. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     /** Books a flight and then a room. Without a room, it cancels the flight. */
     public static Saga<Trip> saga() {
         return Saga.named("trip", 1, Trip.class)
@@ -25,12 +29,14 @@ public record Trip(String id, String city) {
                         "flight",
                         BookFlight.class,
                         trip -> new BookFlight(trip.id(), trip.city()),
-                        step -> step.compensation(CancelFlight.class, trip -> new CancelFlight(trip.id())))
+                        step -> step.timeout(PATIENCE)
+                                .compensation(CancelFlight.class, trip -> new CancelFlight(trip.id())))
                 .step(
                         "hotel",
                         BookRoom.class,
                         trip -> new BookRoom(trip.id(), trip.city()),
-                        step -> step.onReply((trip, reply) -> switch (reply) {
+                        step -> step.timeout(PATIENCE)
+                                .onReply((trip, reply) -> switch (reply) {
                                     case RoomBooked() -> proceed(trip);
                                     case NoRoom() -> fail(trip, "no room in " + trip.city());
                                 })
