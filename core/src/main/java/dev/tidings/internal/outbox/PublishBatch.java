@@ -148,18 +148,19 @@ final class PublishBatch {
             }
             case PublishOutcome.Refused refused -> {
                 if (row.attempts() < REPLY_RETRIES || !ReplyAddress.isReply(row.pending())) failed(row, refused);
-                else drop(row, refused);
+                else drop(row, "the broker refuses it: " + LogText.of(refused.reason()));
             }
             case PublishOutcome.NotSent notSent -> failed(row, notSent);
-            case PublishOutcome.Unknown unknown -> failed(row, unknown);
+            case PublishOutcome.Unknown unknown -> {
+                if (ReplyAddress.isSentOnce(row.pending()))
+                    drop(row, "it is direct, and the broker did not confirm it");
+                else failed(row, unknown);
+            }
         }
     }
 
-    private void drop(OutboxRecord reply, PublishOutcome.Refused refused) {
-        log.warn(
-                "reply dropped, {}; the broker refuses it: {}",
-                reply.pending().message(),
-                LogText.of(refused.reason()));
+    private void drop(OutboxRecord reply, String why) {
+        log.warn("reply dropped, {}; {}", LogText.of(reply.pending().message().toString()), why);
         confirmed(reply);
     }
 

@@ -23,15 +23,20 @@ public record ReplyAddress(String replyTo, String correlationId, boolean isBare)
     private static final String CORRELATION_ID = "replycorrelation";
     private static final String BARE = "replybare";
 
-    /** Marks a reply to an exchange, which the relay could not tell from an event otherwise. */
+    /**
+     * Marks the replies that a relay may have to drop. Those to an exchange look like events otherwise. A relay of
+     * release 9e1fd961 drops nothing, so it is good that it leaves rows with such a header to a newer one.
+     */
     private static final String HEADER = "tidings-reply";
+
+    private static final String DIRECT = "amq.rabbitmq.reply-to.";
 
     /**
      * The beginnings of the names that Tidings, RabbitMQ's direct reply-to, RabbitMQ, Qpid and Spring AMQP give to the
      * queue of one requester.
      */
     private static final List<String> TEMPORARY =
-            List.of(ReplyQueue.NAME + ".tmp-", "amq.rabbitmq.reply-to.", "amq.gen-", "tmp_", "spring.gen-");
+            List.of(ReplyQueue.NAME + ".tmp-", DIRECT, "amq.gen-", "tmp_", "spring.gen-");
 
     /** Returns null if the sender expects no reply. Without a correlation id, the reply names the request's id. */
     public static @Nullable ReplyAddress of(MessageProperties request, Message<?> message) {
@@ -58,6 +63,14 @@ public record ReplyAddress(String replyTo, String correlationId, boolean isBare)
                         || message.properties().headers().containsKey(HEADER));
     }
 
+    /**
+     * Returns whether a row must not be sent twice. RabbitMQ 3 closes the connection if the address of a direct reply is
+     * malformed, so such a row would stop the outbox for good. Direct reply-to is at most once anyway.
+     */
+    public static boolean isSentOnce(PendingMessage pending) {
+        return isReply(pending) && pending.message().routingKey().startsWith(DIRECT);
+    }
+
     /** Returns whether a body is anything but a CloudEvent in structured mode. */
     static boolean isBare(MessageProperties properties) {
         var structured = "application/cloudevents";
@@ -78,7 +91,7 @@ public record ReplyAddress(String replyTo, String correlationId, boolean isBare)
     PendingMessage pending(OutgoingMessage reply) {
         var usual = reply.properties();
         var headers = new HashMap<>(usual.headers());
-        if (!exchange().isEmpty()) headers.put(HEADER, "true");
+        if (!exchange().isEmpty() || replyTo.startsWith(DIRECT)) headers.put(HEADER, "true");
         var properties = new MessageProperties(
                 usual.contentType(),
                 usual.contentEncoding(),
@@ -94,7 +107,11 @@ public record ReplyAddress(String replyTo, String correlationId, boolean isBare)
 
     /** Returns whether the address is the queue of one requester. */
     public boolean isTemporary() {
-        return TEMPORARY.stream().anyMatch(replyTo::startsWith);
+        return isTemporary(replyTo);
+    }
+
+    public static boolean isTemporary(String queue) {
+        return TEMPORARY.stream().anyMatch(queue::startsWith);
     }
 
     /** Returns the empty name for a queue. A generated name may contain a slash. */
