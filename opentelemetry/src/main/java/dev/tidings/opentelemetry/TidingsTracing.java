@@ -4,6 +4,7 @@ import dev.tidings.Correlation;
 import dev.tidings.Message;
 import dev.tidings.MessageInterceptor;
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
@@ -114,8 +115,9 @@ public final class TidingsTracing implements MessageTracing {
         var end = Instant.now();
         var destination =
                 message.exchange().isEmpty() ? message.routingKey() : message.exchange() + ":" + message.routingKey();
+        boolean isTemporary = ReplyAddress.isTemporary(destination); // the names of spans must be few
         var span = begin(
-                tracer.spanBuilder("send " + destination)
+                tracer.spanBuilder("send " + (isTemporary ? "(temporary)" : destination))
                         .setSpanKind(SpanKind.CLIENT)
                         .setParent(contextOf(created))
                         .setStartTimestamp(end.minus(took)),

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
+import dev.tidings.Command;
+import dev.tidings.CommandType;
 import dev.tidings.EventType;
 import dev.tidings.PublishOptions;
+import dev.tidings.ReplyType;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import io.opentelemetry.api.trace.StatusCode;
@@ -32,6 +36,12 @@ class TidingsTracingTest {
 
     @EventType("echo.heard")
     record EchoHeard(@Subject String bell) {}
+
+    @CommandType("bell.count")
+    record CountStrokes() implements Command<Strokes> {}
+
+    @ReplyType("bell.strokes")
+    record Strokes(int count) {}
 
     private final Tidings.Builder builder = Tidings.builder()
             .source("urn:test:tower")
@@ -85,6 +95,16 @@ class TidingsTracingTest {
         assertThat(processed.getParentSpanId()).isEqualTo(created.getSpanId());
         assertThat(caused.getParentSpanId()).isEqualTo(processed.getSpanId());
         assertThat(caused.getTraceId()).isEqualTo(request.getSpanContext().getTraceId());
+    }
+
+    @Test
+    void a_reply_is_in_the_trace_of_its_request_and_its_span_names_no_queue() {
+        start(Subscription.of("tower.queue").answer(CountStrokes.class, (message, tx) -> new Strokes(12)));
+
+        tidings.requester().request(new CountStrokes(), Patience.OF_CONTRACTS);
+
+        assertThat(span("send (temporary)").getTraceId())
+                .isEqualTo(span("create bell.count").getTraceId());
     }
 
     @Test
