@@ -87,6 +87,20 @@ class BroadcastTest {
     }
 
     @Test
+    void a_pattern_can_be_a_broadcast() {
+        start(Subscription.of(QUEUE)
+                .broadcast(gaps::incrementAndGet)
+                .onPattern("price.events", "price.#", (message, tx) -> changed.add(message.type())));
+
+        applications
+                .start(application -> application.types(PriceChanged.class))
+                .publisher()
+                .publish(new PriceChanged("tea"));
+
+        assertThat(take(changed)).isEqualTo("price.changed");
+    }
+
+    @Test
     void an_instance_has_one_queue_and_leaves_none() {
         var tidings = start(noting());
         assertThat(applications.broker().queues()).singleElement().asString().startsWith(QUEUE + ".tmp-");

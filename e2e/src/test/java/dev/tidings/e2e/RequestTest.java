@@ -16,6 +16,7 @@ import dev.tidings.Backoff;
 import dev.tidings.Command;
 import dev.tidings.CommandHandler;
 import dev.tidings.CommandType;
+import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
@@ -185,6 +186,31 @@ class RequestTest {
         await().untilAsserted(() -> assertThat(store.history().find(List.of("order-7"), 10))
                 .extracting(MessageHistory.Entry::messageId)
                 .contains(command.id(), reply.id()));
+    }
+
+    @Test
+    void a_reply_carries_the_propagated_extensions_of_its_own_command() {
+        applications.start(
+                application -> application.store(store).propagate("tenant").subscribe(quoting()));
+        var requester = caller().requester();
+
+        requester.request(TEA, PATIENT, PublishOptions.none().extension("tenant", "acme"));
+        requester.request(TEA, PATIENT);
+
+        assertThat(replies)
+                .extracting(reply -> CloudEventsJson.format()
+                        .decode(reply, MessageTypes.of(Quote.class))
+                        .extensions()
+                        .getOrDefault("tenant", "none"))
+                .containsExactly("acme", "none");
+    }
+
+    @Test
+    void a_reply_address_with_a_misplaced_star_is_refused() {
+        for (var address : List.of("", "*.replies", "replies/*"))
+            assertThatExceptionOfType(ConfigurationException.class)
+                    .isThrownBy(() -> quoting().allowReplyTo(address))
+                    .withMessageStartingWith("Invalid reply address");
     }
 
     /** That release parks a command whose return address is no queue of a saga. */

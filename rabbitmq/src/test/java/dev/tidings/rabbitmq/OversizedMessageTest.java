@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP;
+import dev.tidings.spi.Delivery;
+import dev.tidings.spi.TemporaryConsumer;
 import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,7 +44,7 @@ class OversizedMessageTest {
         operator.basicPublish("", queue, null, "the next".getBytes(UTF_8));
         var output = directory.resolve("output");
 
-        var consumer = start(output);
+        var consumer = start(SmallConsumer.class, output);
         try {
             await().untilAsserted(() -> assertThat(Files.readString(output))
                     .contains("got the next")
@@ -55,13 +59,35 @@ class OversizedMessageTest {
         operator.queueDelete(queue);
     }
 
-    private Process start(Path output) throws IOException {
+    @Test
+    void a_temporary_queue_with_such_a_message_is_replaced(@TempDir Path directory) throws Exception {
+        var output = directory.resolve("output");
+        var consumer = start(SmallTemporaryConsumer.class, output);
+        try {
+            var address = await().until(() -> addressesIn(output), created -> created.size() == 1);
+
+            rabbit.operator().basicPublish("", address.getFirst(), null, new byte[SIZE]);
+
+            await().until(() -> addressesIn(output).size() == 2);
+        } finally {
+            consumer.destroyForcibly().waitFor();
+        }
+    }
+
+    private List<String> addressesIn(Path output) throws IOException {
+        return Files.readAllLines(output).stream()
+                .filter(line -> line.startsWith(queue + ".tmp-") && line.endsWith(" created"))
+                .map(line -> line.replace(" created", ""))
+                .toList();
+    }
+
+    private Process start(Class<?> program, Path output) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx128m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        SmallConsumer.class.getName(),
+                        program.getName(),
                         RabbitNode.shared().uri().toString(),
                         queue)
                 .redirectErrorStream(true)
@@ -85,5 +111,30 @@ class OversizedMessageTest {
                 System.in.readAllBytes();
             }
         }
+    }
+
+    /** Prints the address of each temporary queue. */
+    public static final class SmallTemporaryConsumer implements TemporaryConsumer {
+
+        public static void main(String[] arguments) throws IOException {
+            try (var broker = RabbitBroker.builder(URI.create(arguments[0])).build()) {
+                broker.start();
+                broker.consumeTemporary(arguments[1], Set.of(), 2, new SmallTemporaryConsumer());
+                System.in.readAllBytes();
+            }
+        }
+
+        @Override
+        public void created(String address) {
+            System.out.println(address + " created");
+        }
+
+        @Override
+        public void delivered(Delivery delivery) {
+            delivery.ack();
+        }
+
+        @Override
+        public void lost(String address) {}
     }
 }
