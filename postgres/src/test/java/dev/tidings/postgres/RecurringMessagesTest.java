@@ -12,6 +12,7 @@ import dev.tidings.ReplyType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.testkit.ForwardingStore;
 import java.time.LocalDate;
@@ -94,10 +95,8 @@ class RecurringMessagesTest {
         awaitPosition();
         first.close();
         goBack();
-        try (var pool = SharedDatabase.pool();
-                var winner = world.dataSource().getConnection();
+        try (var winner = world.dataSource().getConnection();
                 var statement = winner.createStatement()) {
-            pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
             winner.setAutoCommit(false);
             statement.execute("update %s.recurrence set last_tick = '2020-01-02Z'".formatted(world.schema()));
             var calls = new CountDownLatch(2);
@@ -108,8 +107,8 @@ class RecurringMessagesTest {
                 calls.countDown();
                 return new ReportDue(tick.toLocalDate());
             });
-            try (var running = world.start(builder ->
-                    builder.store(PostgresStore.of(pool, world.schema())).recurring(report))) {
+            try (var running = world.start(
+                    builder -> builder.transactions(new RepeatableRead()).recurring(report))) {
                 second.complete(running);
                 await().until(() -> world.count("select count(*) from pg_stat_activity where wait_event_type = 'Lock'"
                                 + " and query like 'update {schema}.recurrence%'")
@@ -120,6 +119,19 @@ class RecurringMessagesTest {
                 calls.await();
                 assertThat(failures).isEmpty();
             }
+        }
+    }
+
+    /** As Spring's transactions on a pool with this level. */
+    private final class RepeatableRead implements Transactions {
+        @Override
+        public <R extends @Nullable Object> R call(Work<R> work) throws Exception {
+            return world.store().transactions().call(transaction -> {
+                try (var statement = transaction.get().createStatement()) {
+                    statement.execute("set transaction isolation level repeatable read");
+                }
+                return work.run(transaction);
+            });
         }
     }
 

@@ -14,7 +14,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,16 +125,10 @@ final class Ticker implements BackgroundTask.Pass {
                 if (data != null) tx.publish(data, options);
                 return true;
             });
-        } catch (SQLException | UnavailableException e) {
+        } catch (SQLException e) {
             // Above READ COMMITTED, the instance that comes second gets an error.
-            if (!Objects.equals(
-                    DatabaseOutage.ask(() -> positions.read(parts.source(), name))
-                            .position(),
-                    from)) return false;
-            if (e instanceof SQLException refusal)
-                throw DatabaseOutage.unavailableOr(
-                        refusal, () -> new StoreException("cannot move the position: " + e.getMessage(), refusal));
-            throw e;
+            if (DatabaseOutage.isConflict(e)) return false;
+            throw DatabaseOutage.unavailableOr(e, () -> new StoreException("cannot move the position", e));
         }
     }
 
