@@ -6,6 +6,7 @@ import dev.tidings.spring.TidingsAutoConfiguration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.example.orders.Orders;
+import org.example.orders.OrdersTest;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -17,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 /** Starts several applications in one JVM, because loading the classes takes most of the time. The last one stays. */
 public class Starts {
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws Exception {
         try (var context = new SpringApplicationBuilder(WithDetails.class)
                 .web(WebApplicationType.NONE)
                 .run()) {
@@ -26,6 +27,7 @@ public class Starts {
             System.out.println("With connection details: " + tidings.status());
         }
         failing("--spring.datasource.password=wrong");
+        OrdersTest.run();
         SpringApplication.run(Orders.class);
         System.out.println("Orders are open");
     }

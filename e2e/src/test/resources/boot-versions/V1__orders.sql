@@ -1,4 +1,5 @@
 create table placed_order (id uuid primary key, item text not null);
 create table shipment (id uuid primary key, item text not null, correlation text);
+create table tracking (number int not null, tenant text, trace text);
 
 create table at_migration as select to_regclass('tidings.outbox') is not null as had_outbox;

@@ -33,7 +33,11 @@ record Boot(String name, String version, String details, List<String> dependenci
                 name,
                 version,
                 "org.springframework.boot." + rabbit + ".autoconfigure",
-                List.of(STARTER + "webmvc", STARTER + rabbit, STARTER + "flyway"));
+                List.of(
+                        STARTER + "webmvc",
+                        STARTER + rabbit,
+                        STARTER + "flyway",
+                        "org.springframework.boot:spring-boot-micrometer-tracing-opentelemetry"));
     }
 
     @Override

@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * One application with JPA, Flyway, Actuator and Spring AMQP on each supported version of Spring Boot, with the
+ * One application with JPA, Flyway, Actuator, tracing and Spring AMQP on each supported version of Spring Boot, with the
  * dependencies that this version chooses. Its sources are in {@code src/test/resources/boot-versions}.
  */
 @Tag("rabbitmq")
@@ -77,7 +77,9 @@ class BootVersionsTest {
         try (var application = start(boot, name, url);
                 var connection = factory.newConnection()) {
             application.awaitStart();
-            await().ignoreExceptions().until(() -> connection.createChannel().consumerCount("shipping.queue") > 0);
+            for (var queue : List.of("shipping.queue", "sending.queue", "tracking.queue", "scale.queue"))
+                await().ignoreExceptions()
+                        .until(() -> connection.createChannel().consumerCount(queue) > 0);
             var channel = connection.createChannel();
             channel.queueDeclare(WITNESS, false, true, false, null);
             channel.queueBind(WITNESS, "order.events", "#");
@@ -85,9 +87,12 @@ class BootVersionsTest {
             onlyTheCommittedOrderLeaves(application, database, channel);
             aDuplicateTakesEffectOnce(database, channel);
             healthAndMetricsShowTidings(application);
+            moreHandlersThanConnectionsKeepTenantAndTrace(application, database);
+            assertThat(application.post("/weights", "request").body()).isEqualTo("500");
+            await().until(() -> application.log().contains("Counted in main")); // a broadcast of a recurring message
             theMigrationsOfTheApplicationRanFirstInTheirOwnSchema(database);
             assertThat(application.log())
-                    .contains("v" + boot.version(), "The database refuses the login")
+                    .contains("v" + boot.version(), "The database refuses the login", "In a test: [Sent[number=-1]]")
                     .containsSubsequence("user or password refused", "With connection details: Connected")
                     .doesNotContain("is not tested with this Tidings");
         }
@@ -146,6 +151,20 @@ class BootVersionsTest {
                         .at("/measurements/0/value")
                         .asDouble(0)
                 == 1);
+    }
+
+    /** Before Spring Boot 4.1, each handler takes a connection at its start. */
+    private static void moreHandlersThanConnectionsKeepTenantAndTrace(
+            RunningApplication application, JdbcClient database) throws Exception {
+        application.post("/parcels", "third");
+
+        await().until(() -> texts(database, "select distinct number from tracking where number >= 0")
+                        .size()
+                == 100);
+        assertThat(texts(database, "select tenant || ' ' || trace from tracking where number >= 0"))
+                .hasSize(100)
+                .containsOnly("acme " + RunningApplication.TRACE);
+        assertThat(application.log()).doesNotContain("attempt 1 failed", "attempt postponed");
     }
 
     private static void theMigrationsOfTheApplicationRanFirstInTheirOwnSchema(JdbcClient database) {

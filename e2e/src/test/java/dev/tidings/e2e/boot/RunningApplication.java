@@ -23,6 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** The application of {@link UserProjects} in its own JVM. */
 final class RunningApplication implements AutoCloseable {
 
+    /** The trace of each POST. */
+    static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
+
     private static final Duration START = Duration.ofMinutes(10);
 
     private final int port = FreePort.take();
@@ -62,7 +65,10 @@ final class RunningApplication implements AutoCloseable {
     }
 
     HttpResponse<String> post(String path, String correlationId) throws IOException, InterruptedException {
-        return send(request(path).header("X-Correlation-Id", correlationId).POST(HttpRequest.BodyPublishers.noBody()));
+        return send(request(path)
+                .header("X-Correlation-Id", correlationId)
+                .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
+                .POST(HttpRequest.BodyPublishers.noBody()));
     }
 
     JsonNode get(String path) throws IOException, InterruptedException {

@@ -82,7 +82,9 @@ final class UserProjects {
         var starts = Files.writeString(
                 project.resolve("Starts.java"),
                 Files.readString(SOURCES.resolve("Starts.java")).replace(Boot.V3_5.details(), boot.details()));
-        Tools.compile(List.of(starts, SOURCES.resolve("Orders.java")), classPath, classes);
+        var sources = new ArrayList<>(List.of(starts));
+        for (var name : List.of("Orders", "OrdersTest", "Parcels")) sources.add(SOURCES.resolve(name + ".java"));
+        Tools.compile(sources, classPath, classes);
         Files.copy(SOURCES.resolve("application.properties"), classes.resolve("application.properties"));
         Files.copy(
                 SOURCES.resolve("V1__orders.sql"),
