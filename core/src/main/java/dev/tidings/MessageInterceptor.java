@@ -36,7 +36,7 @@ public interface MessageInterceptor {
         next.run();
     }
 
-    /** The further interceptors and the handler. Call one of its methods once, on the interceptor's thread. */
+    /** The further interceptors and the handler. Call one of its methods once, on the interceptor's thread, and outside any transaction of the interceptor. */
     interface Next {
 
         /** Runs the handler. */

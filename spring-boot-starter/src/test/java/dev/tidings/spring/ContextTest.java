@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.Backoff;
 import dev.tidings.Message;
 import dev.tidings.MessageInterceptor;
 import dev.tidings.PublishOptions;
@@ -14,6 +15,7 @@ import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.moorings.Mooring;
+import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipArrived;
 import dev.tidings.spring.Fleet.ShipSighted;
 import jakarta.persistence.EntityManager;
@@ -30,6 +32,7 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Interceptor beans and the property {@code tidings.propagate}. */
 class ContextTest {
@@ -77,6 +80,33 @@ class ContextTest {
             tidings.events().append(tx, StreamId.of("marina", "1"), ExpectedVersion.any(), List.of(arrived));
         } finally {
             TENANT.remove();
+        }
+    }
+
+    @Test
+    void a_message_is_not_lost_in_a_transaction_of_an_interceptor() {
+        var berths = Subscription.of("berths.queue")
+                .retry(Backoff.none())
+                .on(ShipSighted.class, (message, tx) -> tx.publish(new LogWritten("berthed")));
+        database.under(harbour.application(), 5)
+                .withBean(RollingBack.class)
+                .withBean(Subscription.class, () -> berths)
+                .run(context -> {
+                    harbour.publish(ShipSighted.called("Argo"));
+
+                    await().until(() -> database.deadLetters() == 1);
+                    assertThat(database.text("select detail from tidings.unhandled"))
+                            .contains("Remove @Transactional");
+                });
+    }
+
+    static class RollingBack implements MessageInterceptor {
+
+        @Override
+        @Transactional
+        public void handling(Message<?> message, Next next) throws Exception {
+            next.run();
+            throw new IllegalStateException("rolls back what the handler has joined");
         }
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Interception {
 
-    public static final Interception NONE = new Interception(Propagation.NONE, List.of(), null, false);
+    public static final Interception NONE = new Interception(Propagation.NONE, List.of(), null, Transactions.none());
 
     public static final Preparation NOTHING = tx -> {};
 
@@ -35,6 +35,7 @@ public final class Interception {
 
     private final boolean surroundsHandlers;
     private final Sharing sharing;
+    private final Transactions transactions;
     private final ThreadLocal<@Nullable Map<String, String>> inherited;
 
     /** Which handlers can share a transaction. */
@@ -53,16 +54,17 @@ public final class Interception {
             Propagation propagation,
             List<MessageInterceptor> interceptors,
             @Nullable MessageInterceptor baggage,
-            boolean hasPersistenceContext) {
+            Transactions transactions) {
         this.propagation = propagation;
         this.interceptors = List.copyOf(interceptors);
         this.baggage = baggage;
+        this.transactions = transactions;
         this.inherited = new ThreadLocal<>();
         var own = interceptors.stream().filter(Interception::overridesHandling).toList();
         if (baggage != null) aroundHandlers.add(baggage);
         aroundHandlers.addAll(own);
         this.surroundsHandlers = !own.isEmpty() || !propagation.isEmpty();
-        if (surroundsHandlers && hasPersistenceContext) this.sharing = Sharing.NONE;
+        if (surroundsHandlers && transactions.havePersistenceContext()) this.sharing = Sharing.NONE;
         else this.sharing = own.isEmpty() ? Sharing.ALL : Sharing.SAME_CONTEXT;
     }
 
@@ -79,7 +81,7 @@ public final class Interception {
     public Interception and(MessageInterceptor interceptor) {
         var more = new ArrayList<>(interceptors);
         more.add(requireNonNull(interceptor, "interceptor"));
-        return new Interception(propagation, more, null, false);
+        return new Interception(propagation, more, null, Transactions.none());
     }
 
     /**
@@ -87,14 +89,14 @@ public final class Interception {
      * @throws ConfigurationException if a name is invalid or taken
      */
     public Interception propagating(String extension, @Nullable String header) {
-        return new Interception(propagation.and(extension, header), interceptors, null, false);
+        return new Interception(propagation.and(extension, header), interceptors, null, Transactions.none());
     }
 
     /** Returns the interception for one instance of Tidings. */
     public Interception with(MessageTracing tracing, Transactions transactions) {
         if (propagation.isEmpty() && interceptors.isEmpty()) return NONE;
         var bridge = propagation.hasBaggage() ? tracing.baggageInterceptor() : null;
-        return new Interception(propagation, interceptors, bridge, transactions.havePersistenceContext());
+        return new Interception(propagation, interceptors, bridge, transactions);
     }
 
     public Propagation propagation() {
@@ -164,6 +166,20 @@ public final class Interception {
         } finally {
             inherited.set(outer);
         }
+    }
+
+    /**
+     * Runs work that begins and commits a transaction, as {@link #around} does. It must not join a transaction of an
+     * interceptor: the message would count as handled, and that transaction could still roll back.
+     */
+    public <R> R aroundTransaction(Message<?> message, Work<R> work) throws Exception {
+        boolean wasActive = transactions.isActive();
+        return around(message, preparation -> {
+            if (!wasActive && transactions.isActive())
+                throw new IllegalStateException("A MessageInterceptor has called next.run() inside a transaction."
+                        + " Remove @Transactional from it. To use the handler's transaction, call next.run(tx -> …).");
+            return work.run(preparation);
+        });
     }
 
     private <R> R from(int index, Message<?> message, Preparation earlier, Work<R> work) throws Exception {

@@ -136,7 +136,7 @@ final class SagaTimers {
             var locked = store.lockIfFree(batch.connection(), id);
             return locked == null ? null : contexts.due(locked.saga(), clock.now(), batch.connection());
         });
-        return due != null && interception.around(due, preparation -> wakeIfFree(id, preparation));
+        return due != null && interception.aroundTransaction(due, preparation -> wakeIfFree(id, preparation));
     }
 
     private boolean wakeIfFree(UUID id, Preparation preparation) throws Exception {

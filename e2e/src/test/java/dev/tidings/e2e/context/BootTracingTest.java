@@ -10,6 +10,7 @@ import dev.tidings.Message;
 import dev.tidings.Publisher;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.json.CloudEventsJson;
 import dev.tidings.opentelemetry.TidingsTracing;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.store.Store;
@@ -18,6 +19,7 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +108,33 @@ class BootTracingTest {
         try (var application = start(without)) {
             ringAll(application);
         }
+    }
+
+    @Test
+    void without_boot_the_log_of_a_retry_names_its_new_trace() {
+        var attempts = new CopyOnWriteArrayList<Seen>();
+        var bells = Subscription.of("tower.queue")
+                .retry(Backoff.fixed(Duration.ofMillis(10)))
+                .on(Rung.class, (message, tx) -> {
+                    attempts.add(Seen.after(message));
+                    if (attempts.size() == 1) throw new IllegalStateException("cracked");
+                });
+        try (var telemetry = OpenTelemetrySdk.builder().build();
+                var tidings = Tidings.builder()
+                        .source("urn:test:tower")
+                        .broker(InMemoryBroker.create().connect())
+                        .store(InMemoryStore.create())
+                        .format(CloudEventsJson.format())
+                        .tracing(TidingsTracing.of(telemetry))
+                        .subscribe(bells)
+                        .build()) {
+            tidings.start();
+            tidings.publisher().publish(new Rung("north"));
+            await().until(() -> attempts.size() == 2);
+        }
+
+        assertThat(attempts).allSatisfy(seen -> assertThat(seen.loggedTrace()).isEqualTo(seen.trace()));
+        assertThat(attempts).extracting(Seen::trace).doesNotHaveDuplicates();
     }
 
     /** The first handler waits, so that the next messages form a batch. */

@@ -18,10 +18,13 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.context.Rentals.Booked;
+import dev.tidings.e2e.context.Rentals.Done;
+import dev.tidings.e2e.context.Rentals.Hold;
 import dev.tidings.e2e.context.Rentals.Listed;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.Topology;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -119,6 +122,28 @@ class PropagationTest {
                 assertThat(take(outside).message().properties().headers()).isEqualTo(Map.of("x-tenant-id", "42"));
             }
         }
+    }
+
+    @Test
+    void requests_broadcasts_and_handlers_of_patterns_have_the_context_too() {
+        var seen = new ConcurrentLinkedQueue<String>();
+        var tidings = world.start(builder -> builder.propagate("tenant")
+                .types(Listed.class)
+                .interceptor(new Tenants())
+                .subscribe(Subscription.of(QUEUE).answer(Hold.class, (message, tx) -> {
+                    tx.publish(new Listed("1"));
+                    return new Done();
+                }))
+                .subscribe(Subscription.of("cache")
+                        .broadcast()
+                        .on(Listed.class, (message, tx) -> seen.add("broadcast " + Tenants.CURRENT.get())))
+                .subscribe(Subscription.of("audit.queue")
+                        .onPattern(
+                                "rental.events", "#", (message, tx) -> seen.add("pattern " + Tenants.CURRENT.get()))));
+
+        tidings.requester().request(new Hold("1"), Duration.ofHours(1), ACME);
+
+        assertThat(List.of(take(seen), take(seen))).containsExactlyInAnyOrder("broadcast acme", "pattern acme");
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class HandlerCall {
     public <R> R intercepted(Supplier<Message<?>> message, Interception.Work<R> transaction) throws Exception {
         couldWork = true;
         if (clock != null) clock.start();
-        return interception().around(message.get(), preparation -> {
+        return interception().aroundTransaction(message.get(), preparation -> {
             if (clock != null) clock.stop();
             return transaction.run(preparation);
         });
