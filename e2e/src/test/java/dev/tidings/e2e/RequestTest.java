@@ -32,6 +32,7 @@ import dev.tidings.e2e.Pricing.AskQuote;
 import dev.tidings.e2e.Pricing.Quote;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
@@ -39,6 +40,8 @@ import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.spi.store.MessageHistory;
 import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -211,6 +214,23 @@ class RequestTest {
             assertThatExceptionOfType(ConfigurationException.class)
                     .isThrownBy(() -> quoting().allowReplyTo(address))
                     .withMessageStartingWith("Invalid reply address");
+    }
+
+    @Test
+    void a_format_without_binary_mode_replies_in_its_own_form() {
+        var json = CloudEventsJson.format();
+        var own = (MessageFormat) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {MessageFormat.class}, (self, method, arguments) -> {
+                    if (method.isDefault()) return InvocationHandler.invokeDefault(self, method, arguments);
+                    var result = method.invoke(json, arguments);
+                    return result instanceof MessageFormat.Encoded encoded
+                            ? new MessageFormat.Encoded("application/x-own", encoded.body())
+                            : result;
+                });
+        var tidings = applications.start(
+                application -> application.format(own).store(store).subscribe(quoting()));
+
+        assertThat(tidings.requester().request(TEA, PATIENT)).isEqualTo(new Quote("tea", 250));
     }
 
     /** That release parks a command whose return address is no queue of a saga. */

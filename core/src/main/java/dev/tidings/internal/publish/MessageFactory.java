@@ -1,5 +1,6 @@
 package dev.tidings.internal.publish;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
@@ -107,13 +108,21 @@ final class MessageFactory {
     private PendingMessage pending(Message<? extends Record> message, MessageFormat writing) {
         var type = types.typeOf(message.data().getClass());
         var requester = type.kind() == MessageType.Kind.REPLY ? ReplyAddress.on(message) : null;
-        if (requester != null)
-            return requester.pending(
-                    outgoing(message, type, writing, requester.routingKey(), type.isBinary() || requester.isBare()));
+        if (requester != null) return requester.pending(reply(message, type, writing, requester));
         return new PendingMessage(
                 outgoing(message, type, writing, routingKey(message, type), type.isBinary()),
                 message.subject(),
                 type.mustRoute());
+    }
+
+    private OutgoingMessage reply(
+            Message<? extends Record> message, MessageType type, MessageFormat writing, ReplyAddress requester) {
+        try {
+            return outgoing(message, type, writing, requester.routingKey(), type.isBinary() || requester.isBare());
+        } catch (ConfigurationException e) {
+            // A format without binary mode has only one form, so the request had it too. Other causes throw again.
+            return outgoing(message, type, writing, requester.routingKey(), type.isBinary());
+        }
     }
 
     private OutgoingMessage outgoing(
