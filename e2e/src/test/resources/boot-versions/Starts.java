@@ -51,7 +51,7 @@ public class Starts {
             return new RabbitConnectionDetails() {
                 @Override
                 public List<Address> getAddresses() {
-                    return List.of(new Address("localhost", port));
+                    return List.of(new Address("127.0.0.1", port));
                 }
 
                 @Override
