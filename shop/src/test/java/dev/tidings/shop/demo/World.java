@@ -74,10 +74,6 @@ public final class World implements AutoCloseable {
         return demo.users();
     }
 
-    public URI emails() {
-        return demo.emails();
-    }
-
     public URI http(Part part, String path) {
         return demo.http(part, path);
     }
@@ -114,15 +110,6 @@ public final class World implements AutoCloseable {
         return demo.mailbox().messages().stream()
                 .filter(mail -> recipientOf(mail).equals(recipient))
                 .toList();
-    }
-
-    public long storedUsers() throws SQLException {
-        return count("user_service.users");
-    }
-
-    /** Counts the rows in the outbox of user-service. */
-    public long waitingInOutbox() throws SQLException {
-        return count("user_service_tidings.outbox");
     }
 
     public void execute(String sql) throws SQLException {

@@ -1,14 +1,20 @@
 package dev.tidings.shop.email;
 
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -20,7 +26,7 @@ public final class FickleMailServer implements AutoCloseable {
     private final boolean goesAfterMail;
     private final Queue<String> nextAnswers = new ConcurrentLinkedQueue<>();
     private final AtomicInteger attempts = new AtomicInteger();
-    private final AtomicInteger taken = new AtomicInteger();
+    private final List<String> taken = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch held = new CountDownLatch(0);
 
     private FickleMailServer(int port, String answerToRecipient, boolean goesAfterMail) throws IOException {
@@ -70,7 +76,23 @@ public final class FickleMailServer implements AutoCloseable {
 
     /** Returns the number of accepted mails. */
     int taken() {
-        return taken.get();
+        return taken.size();
+    }
+
+    /** Returns the accepted mails, in order. */
+    List<MimeMessage> mails() throws MessagingException {
+        var mails = new ArrayList<MimeMessage>();
+        for (var text : taken)
+            mails.add(new MimeMessage(null, new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII))));
+        return mails;
+    }
+
+    /** Forgets the mails and the settings of an earlier test. */
+    void reset() {
+        release();
+        nextAnswers.clear();
+        attempts.set(0);
+        taken.clear();
     }
 
     private String answerToRecipient() {
@@ -119,9 +141,12 @@ public final class FickleMailServer implements AutoCloseable {
 
     private void take(Socket client, BufferedReader in) throws IOException {
         say(client, "354 go on");
-        for (var line = in.readLine(); !".".equals(line); line = in.readLine())
+        var mail = new StringBuilder();
+        for (var line = in.readLine(); !".".equals(line); line = in.readLine()) {
             if (line == null) throw new IOException("the client closed the connection");
-        taken.incrementAndGet();
+            mail.append(line.startsWith(".") ? line.substring(1) : line).append("\r\n");
+        }
+        taken.add(mail.toString());
         if (goesAfterMail) client.setSoLinger(true, 0);
         say(client, "250 ok");
     }
