@@ -87,6 +87,24 @@ class WelcomeCrashTest {
                 .hasMessageContaining("dies ");
     }
 
+    @Test
+    void the_matrix_names_a_handler_that_bypasses_its_transaction() {
+        assertThatThrownBy(() -> crashes.check(WelcomeCrashTest::recordsOnItsOwnConnection))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("email.user.created.queue", "bypasses its transaction", "SentEmails.record(")
+                .hasMessageNotContaining("guarantee");
+        assertThat(dataSource.getHikariPoolMXBean().getActiveConnections()).isZero();
+        assertThat(recorded()).isZero();
+    }
+
+    private static void recordsOnItsOwnConnection(CrashSchedule schedule) {
+        var sentEmails = new SentEmails(JdbcClient.create(dataSource));
+        var sent = new SentEmail("ada@example.org", "welcome", CLOCK.instant(), "<1@tidings.example>", "1");
+        schedule.service(tidings -> tidings.subscribe(Subscription.of("email.user.created.queue")
+                        .on(UserCreated.class, (event, tx) -> sentEmails.record(event, ADA, sent))))
+                .arrives(new UserCreated(ADA, "ada@example.org", "Ada"));
+    }
+
     private static void expectsOneMail(CrashSchedule schedule) {
         var mailbox = new Mailbox(PROPERTIES);
         schedule.service(tidings -> tidings.types(EmailSent.class)

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A run of one schedule: the service starts, messages arrive, mishaps happen, and all work comes to an end. */
 final class CrashRun {
@@ -46,6 +47,7 @@ final class CrashRun {
     private final InMemoryBroker broker = InMemoryBroker.create();
     private final PlannedMishaps mishaps;
     private final OtherServices others;
+    private final Bypasses bypasses;
     private final Witness witness;
     private final NotingFormat noting;
     private final List<Service> services = new ArrayList<>();
@@ -58,7 +60,8 @@ final class CrashRun {
         this.mishaps = new PlannedMishaps(number, broker::dropConnections);
         this.noting = new NotingFormat(format);
         this.others = new OtherServices(simulation, broker, number.disturbance(), noting);
-        this.witness = new Witness(noting, others);
+        this.bypasses = new Bypasses(simulation);
+        this.witness = new Witness(noting, others, bypasses);
         var world = new Service.World(
                 simulation, broker, noting, mishaps, number.disturbance().network(), witness, witness);
         for (int i = 0; i < stated.instances(); i++)
@@ -125,7 +128,7 @@ final class CrashRun {
     }
 
     private void must(boolean holds, String otherwise) throws SQLException {
-        var unfit = database.unfit();
+        var unfit = unfit();
         if (unfit != null) throw unfit;
         var unroutable = others.unroutable();
         if (unroutable != null)
@@ -133,12 +136,18 @@ final class CrashRun {
         if (!holds) throw new AssertionError(otherwise + ": " + left());
     }
 
+    /** Returns why the schedule says nothing about the guarantees; null if it does. */
+    private @Nullable RuntimeException unfit() {
+        var bypass = bypasses.found();
+        return bypass != null ? bypass : database.unfit();
+    }
+
     private boolean isSubscribed() {
         return !broker.queues().isEmpty();
     }
 
     private boolean isAtRest() {
-        if (database.unfit() != null || others.unroutable() != null) return true;
+        if (unfit() != null || others.unroutable() != null) return true;
         if (!others.isDone() || !broker.queues().stream().allMatch(this::isEmpty)) return false;
         try {
             var retries = retries();

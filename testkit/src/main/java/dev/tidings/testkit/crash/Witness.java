@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.Message;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.spi.Delivery;
+import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;
@@ -30,14 +31,16 @@ final class Witness implements Wiring, SimulatedStore.Commits {
 
     private final NotingFormat format;
     private final OtherServices others;
+    private final Bypasses bypasses;
     private final Set<String> delivered = new HashSet<>();
     private final Set<InboxKey> looked = new LinkedHashSet<>();
     private final Map<InboxKey, Integer> effects = new HashMap<>();
     private final List<Message<?>> published = new ArrayList<>();
 
-    Witness(NotingFormat format, OtherServices others) {
+    Witness(NotingFormat format, OtherServices others, Bypasses bypasses) {
         this.format = format;
         this.others = others;
+        this.bypasses = bypasses;
     }
 
     /** Returns the messages of committed transactions, in commit order. */
@@ -103,6 +106,11 @@ final class Witness implements Wiring, SimulatedStore.Commits {
                 return () -> {};
             }
         };
+    }
+
+    @Override
+    public Transactions transactions(Transactions sound) {
+        return bypasses.watching(sound);
     }
 
     @Override

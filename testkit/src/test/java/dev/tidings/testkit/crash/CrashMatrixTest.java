@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -186,6 +187,16 @@ class CrashMatrixTest {
 
         assertThat(TidingsTest.inMemory().lots(3).check(greeted)).isEqualTo(deaths + 7 * 3);
         assertThatThrownBy(() -> TidingsTest.inMemory().lots(1_001)).hasMessageContaining("0 to 1000");
+    }
+
+    @Test
+    void a_handler_that_waits_in_real_time_is_named() {
+        var waiting = Subscription.of(QUEUE).on(PersonCame.class, (message, tx) -> LockSupport.parkNanos(100_000_000));
+
+        assertThatThrownBy(() -> crashes.check(schedule ->
+                        schedule.service(tidings -> tidings.subscribe(waiting)).arrives(ADA)))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll(QUEUE, "sleeps or uses the network", "CrashMatrixTest.java");
     }
 
     @Test

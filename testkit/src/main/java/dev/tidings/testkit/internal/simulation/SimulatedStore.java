@@ -52,6 +52,7 @@ public final class SimulatedStore extends ForwardingStore {
     private final Mishaps mishaps;
     private final DataSource dataSource;
     private final Commits commits;
+    private final Wiring wiring;
     private final Set<Connection> open = new HashSet<>();
     private final OutboxParts outbox;
     private final Inbox inbox;
@@ -84,6 +85,7 @@ public final class SimulatedStore extends ForwardingStore {
         this.mishaps = mishaps;
         this.dataSource = dataSource;
         this.commits = commits;
+        this.wiring = wiring;
         var parts = store.outbox();
         this.outbox = new OutboxParts(
                 noting(port(Outbox.class, wiring.outbox(parts.outbox()))),
@@ -167,8 +169,8 @@ public final class SimulatedStore extends ForwardingStore {
 
     @Override
     public Transactions transactions() {
-        return Transactions.jdbc((DataSource) Proxy.newProxyInstance(
-                DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class}, this::onDataSource));
+        return wiring.transactions(Transactions.jdbc((DataSource) Proxy.newProxyInstance(
+                DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class}, this::onDataSource)));
     }
 
     private Object onDataSource(Object proxy, Method method, Object @Nullable [] arguments) throws Exception {

@@ -29,7 +29,7 @@ public final class Simulation implements InstantSource {
     private long steps;
     private long timersSet;
     private @Nullable Throwable failure;
-    private Runnable outside = () -> {};
+    private final List<Runnable> outside = new ArrayList<>();
 
     public Simulation(long seed) {
         this.random = new SplittableRandom(seed);
@@ -94,13 +94,13 @@ public final class Simulation implements InstantSource {
     }
 
     /** Returns whether a thread other than the running one is ready. */
-    boolean hasOthersReady() {
+    public boolean hasOthersReady() {
         return !ready.isEmpty() || !arriving.isEmpty();
     }
 
-    /** @param settle waits for calls to real systems; runs before each step */
+    /** @param settle waits for calls to real systems; runs before each step, after those added earlier */
     public void outside(Runnable settle) {
-        outside = settle;
+        outside.add(settle);
     }
 
     /** Makes {@link #run} fail with this cause. */
@@ -117,7 +117,7 @@ public final class Simulation implements InstantSource {
         long lastStep = steps + mostSteps;
         long end = now + atMost.toNanos();
         while (failure == null) {
-            outside.run();
+            for (var settle : outside) settle.run();
             for (var step = arriving.poll(); step != null; step = arriving.poll()) ready.add(step);
             if (!ready.isEmpty()) {
                 if (steps >= lastStep) return false;

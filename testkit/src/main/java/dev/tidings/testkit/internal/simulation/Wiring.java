@@ -4,6 +4,7 @@ import dev.tidings.CircuitBreaker;
 import dev.tidings.Pauses;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.PublishOutcome;
+import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
@@ -21,6 +22,10 @@ public interface Wiring {
 
     /** Replaces nothing. */
     Wiring SOUND = new Wiring() {};
+
+    default Transactions transactions(Transactions sound) {
+        return sound;
+    }
 
     default Outbox outbox(Outbox sound) {
         return sound;
