@@ -62,12 +62,16 @@ final class Bypasses {
         };
     }
 
-    /** A simulated wait has no real timeout, and parks on an object. Only other waits need the costly stack. */
+    /**
+     * A simulated wait has no real timeout, and parks on an object. Only other waits need the stack. Reading that of a
+     * ready thread would make the JDK submit the thread again, which changes the schedule.
+     */
     private void look() {
         for (int i = inTransaction.size() - 1; i >= 0; i--) {
             var thread = inTransaction.get(i);
             var state = thread.getState();
-            if (state != Thread.State.TIMED_WAITING && LockSupport.getBlocker(thread) != null) continue;
+            boolean mayWaitForSocket = state == Thread.State.WAITING && LockSupport.getBlocker(thread) == null;
+            if (state != Thread.State.TIMED_WAITING && !mayWaitForSocket) continue;
             var stack = thread.getStackTrace();
             if (state == Thread.State.TIMED_WAITING || passes(stack, List.of("sun.nio.ch.")))
                 awaitReturn(thread, stack);
