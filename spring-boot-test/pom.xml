@@ -65,6 +65,11 @@
 
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-resilience4j</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-embedded</artifactId>
       <scope>test</scope>
       <exclusions>

@@ -9,7 +9,7 @@ sealed interface Finding {
     /**
      * Work that Tidings continues by itself.
      *
-     * @param queue empty if the work belongs to none
+     * @param queue the queue whose pause or circuit breaker would hold the work up; empty if none
      * @param loop the {@linkplain Loops loop} that picks the work up; empty if none needs waking
      */
     record Busy(String text, String queue, String loop) implements Finding {}

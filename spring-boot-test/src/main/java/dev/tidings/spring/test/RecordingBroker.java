@@ -176,14 +176,15 @@ final class RecordingBroker extends ForwardingBroker implements TidingsListener 
         return publishes;
     }
 
-    synchronized List<Finding> findings() {
+    /** @param hasStore with one, a delivered message moves there even behind a shut gate, so its work continues */
+    synchronized List<Finding> findings(boolean hasStore) {
         var findings = new ArrayList<>(deadLetters);
         findings.addAll(failedBroadcasts.values());
         for (var queue : queues()) {
             int messages = messagesIn(queue);
-            if (messages > 0)
-                findings.add(
-                        new Finding.Busy(queue + " has " + messages + " unhandled message(s)", queue, Loops.PAUSES));
+            if (messages == 0) continue;
+            var gated = hasStore && messages > memory.waiting(queue) ? "" : queue;
+            findings.add(new Finding.Busy(queue + " has " + messages + " unhandled message(s)", gated, Loops.PAUSES));
         }
         return findings;
     }

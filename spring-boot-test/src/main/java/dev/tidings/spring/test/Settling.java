@@ -89,7 +89,7 @@ final class Settling {
     /** Queues must become empty even behind a shut gate, because their consumer may still move messages to the store. */
     private List<Finding> leftovers() {
         var all = new ArrayList<>(behindShutGates(findings()));
-        all.addAll(broker.findings());
+        all.addAll(broker.findings(tables != null));
         return all;
     }
 
@@ -124,7 +124,7 @@ final class Settling {
      */
     private List<Finding> findings() {
         long before = broker.publishes();
-        var findings = new ArrayList<>(broker.findings());
+        var findings = new ArrayList<>(broker.findings(tables != null));
         if (tables != null) findings.addAll(tables.findings());
         for (var thread : work.others()) findings.add(new Busy(thread.getName() + " is in a transaction", "", ""));
         if (broker.publishes() != before) findings.add(new Busy("new messages keep coming", "", ""));

@@ -60,14 +60,16 @@ final class TestSchema {
             throw new ConfigurationException("The DataSource of this test leads to " + product + ", and Tidings needs"
                     + " PostgreSQL. In a slice, add @AutoConfigureTestDatabase(replace = Replace.NONE). Or set"
                     + " tidings.store.enabled=false, to test without outbox and inbox.");
+        // A failed transaction answers no more questions.
+        var grant = "grant create on database " + connection.getCatalog() + " to "
+                + connection.getMetaData().getUserName();
         try {
             return execute(connection, "create schema {schema}; comment on schema {schema} is '" + MARK + "'");
         } catch (SQLException e) {
             if (!NO_PRIVILEGE.equals(e.getSQLState())) throw e;
             throw new ConfigurationException(
                     "@AutoConfigureTidings creates a schema for each context, and the user of this test may not."
-                            + " Allow it in the test's database: grant create on database " + connection.getCatalog()
-                            + " to " + connection.getMetaData().getUserName(),
+                            + " Allow it in the test's database: " + grant,
                     e);
         }
     }

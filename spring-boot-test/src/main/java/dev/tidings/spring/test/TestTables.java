@@ -47,7 +47,9 @@ final class TestTables {
         union all
         select type || ' is scheduled and due', '', '{schedule}', null from {schema}.scheduled where due_at <= clock_timestamp()
         union all
-        select name || ' is not handled yet', queue, queue || '{returns}', null from message where is_busy
+        select name || ' is not handled yet', case when attempts > ended then '' else queue end,
+               queue || '{returns}', null
+          from message where is_busy
         union all
         select name || case state when 'DEAD' then ' is a dead letter: ' || why
                                   when 'BEHIND' then ' waits behind a failed message of its subject'

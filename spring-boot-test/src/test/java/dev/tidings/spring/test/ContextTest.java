@@ -8,6 +8,8 @@ import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.resilience4j.BreakerSettings;
+import dev.tidings.resilience4j.Resilience4jBreaker;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spring.TidingsDataSource;
@@ -208,6 +210,43 @@ class ContextTest {
                     .cause()
                     .isSameAs(broken);
         });
+    }
+
+    @Test
+    void messages_behind_an_open_breaker_are_reported_and_end_with_their_test() {
+        var breaker = Resilience4jBreaker.of(
+                "bell", BreakerSettings.DEFAULT.window(1, 1).open(Duration.ofDays(1)));
+        var bell = Subscription.of("bell.queue").circuitBreaker(breaker).on(Rung.class, (rung, tx) -> {
+            throw new IllegalStateException("broken");
+        });
+        withDatabase.withBean(Subscription.class, () -> bell).run(context -> {
+            var messages = context.getBean(TestMessages.class);
+            messages.beginTest();
+            messages.deliver(new Rung(1));
+            assertThatThrownBy(messages::awaitHandled).hasMessageContaining("broken");
+
+            messages.deliver(new Rung(2));
+            assertThatThrownBy(messages::awaitHandled).hasMessageContaining("the circuit breaker is open");
+
+            messages.endTest();
+            assertThat(messages.published()).isEmpty();
+        });
+    }
+
+    @Test
+    void a_user_who_may_not_create_schemas_is_told_the_grant() {
+        var server = SharedDatabase.SERVER;
+        jdbc.sql("create database strict").update();
+        jdbc.sql("revoke create on database strict from current_user").update();
+        var strict = new DriverManagerDataSource(
+                server.jdbcUrl().replaceFirst("/[^/]+$", "/strict"), server.user(), server.password());
+
+        withoutDatabase
+                .withBean(DataSource.class, () -> strict)
+                .withBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(strict))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContaining("grant create on database strict to " + server.user()));
     }
 
     private List<String> schemas() {
