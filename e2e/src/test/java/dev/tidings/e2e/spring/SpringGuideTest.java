@@ -120,7 +120,6 @@ class SpringGuideTest {
         // end
     }
 
-    // snippet: broker-in-memory
     @Configuration(proxyBeanMethods = false)
     static class BrokerInMemory {
 
@@ -134,7 +133,6 @@ class SpringGuideTest {
             return memory.connect();
         }
     }
-    // end
 
     @RestController
     static class Desk {
