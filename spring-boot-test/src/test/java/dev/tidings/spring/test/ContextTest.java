@@ -246,7 +246,7 @@ class ContextTest {
                 .withBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(strict))
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasMessageContaining("grant create on database strict to " + server.user()));
+                        .hasStackTraceContaining("grant create on database strict to " + server.user()));
     }
 
     private List<String> schemas() {
