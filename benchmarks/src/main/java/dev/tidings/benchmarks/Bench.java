@@ -152,8 +152,8 @@ public final class Bench implements Callable<Integer> {
     @Option(
             names = "--previous",
             paramLabel = "DIR",
-            description = "A built checkout of an earlier release. The scenarios publish, outbox, once and events then"
-                    + " compare Tidings with that release alone.")
+            description = "A built checkout of an earlier release. The scenarios publish, consume, outbox, once and"
+                    + " events then compare Tidings with that release alone.")
     private @Nullable Path previous;
 
     @Option(

@@ -7,6 +7,7 @@ import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.contender.Tally;
 import dev.tidings.benchmarks.contender.TidingsContender;
+import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.scenario.Rounds.Turn;
@@ -28,20 +29,15 @@ public final class Consume implements Scenario {
 
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
+        if (!plan.previous().isEmpty()) return besidePrevious(plan);
         try (var stage = Stage.open();
                 var crew = Crew.of(Library.COMPARED, Place.of(stage.uri()));
                 var filler = TidingsContender.at(stage.uri())) {
             var competitors = new ArrayList<Competitor>();
             for (var library : Library.COMPARED) {
                 var worker = crew.worker(library);
-                Turn turn = () -> {
-                    long messages = fill(filler, plan.seconds());
-                    worker.consume();
-                    var measured = worker.until(messages);
-                    stage.clear(library);
-                    return measured;
-                };
-                competitors.add(new Competitor(library.label(), worker.consuming(), turn));
+                competitors.add(new Competitor(
+                        library.label(), worker.consuming(), turn(library, worker, stage, filler, plan)));
             }
             var perfTest = new PerfTest(stage.uri());
             competitors.add(new Competitor(PerfTest.NAME, perfTest.consuming(), () -> {
@@ -55,6 +51,30 @@ public final class Consume implements Scenario {
             return List.of(ScenarioResult.ofRates(
                     name(), explanation, Library.BARE.label(), new Rounds(this, plan).of(competitors)));
         }
+    }
+
+    private List<ScenarioResult> besidePrevious(BenchPlan plan) throws Exception {
+        try (var stage = Stage.open();
+                var releases = Releases.of(Library.TIDINGS, Place.of(stage.uri()), plan);
+                var filler = TidingsContender.at(stage.uri())) {
+            var competitors = releases.competitors((name, worker) ->
+                    new Competitor(name, worker.consuming(), turn(Library.TIDINGS, worker, stage, filler, plan)));
+            return List.of(ScenarioResult.ofRates(
+                    name(),
+                    description() + ".",
+                    BenchPlan.PREVIOUS,
+                    Rounds.fullyWarmed(this, plan).of(competitors)));
+        }
+    }
+
+    private static Turn turn(Library library, WorkerProcess worker, Stage stage, Contender filler, BenchPlan plan) {
+        return () -> {
+            long messages = fill(filler, plan.seconds());
+            worker.consume();
+            var measured = worker.until(messages);
+            stage.clear(library);
+            return measured;
+        };
     }
 
     /** Fills the queue with Tidings' messages for all contenders, because some of them decode JSON. */
