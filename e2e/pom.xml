@@ -14,6 +14,8 @@
   <properties>
     <!-- Many tests start several services. With more forks, these starve each other on two cores. -->
     <tests.forks>2</tests.forks>
+    <!-- The shop brings Boot's exporter, which would send the metrics of each test application to localhost. -->
+    <tests.jvm>-Dmanagement.otlp.metrics.export.enabled=false</tests.jvm>
     <!-- The tests of upgrades build earlier releases. -->
     <tests.longest>1800</tests.longest>
     <!-- Starts the longest tests early: those in the package faults, and ShopOnRabbitTest. -->
