@@ -1,6 +1,5 @@
 package dev.tidings.internal.publish;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BrokerStatus;
@@ -140,10 +139,16 @@ public final class Requests implements Requester {
             return requireNonNull(format.decode(reply, types).data());
         } catch (InvalidMessageException | UnknownTypeException e) {
             if (types.all().size() > 1 || !ReplyAddress.isBare(reply.properties()) || isBeyondLimits(e)) throw e;
-            return format.decodeData(
-                    new String(reply.body(), UTF_8),
-                    types.all().iterator().next().dataClass());
+            var type = types.all().iterator().next().name();
+            return requireNonNull(
+                    format.decode(asCloudEvent(reply, type), types).data());
         }
+    }
+
+    /** Lets the format read the body by the rules of any message. The owner's headers may be copies of the command's. */
+    private static IncomingMessage asCloudEvent(IncomingMessage reply, String type) {
+        var properties = reply.properties().headers(BinaryHeaders.of("reply", "urn:tidings:bare", type, null));
+        return new IncomingMessage(reply.queue(), reply.exchange(), reply.routingKey(), properties, reply.body());
     }
 
     private static boolean isBeyondLimits(RuntimeException refusal) {
