@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A place in a message of another program that holds a value, such as its type or its id. Immutable.
  *
- * <p>The value is a text or a whole number. Anything else, and an empty text, count as no value.
+ * <p>The value is a text or a whole number, in a header also UTF-8 bytes. Anything else, and an empty text, count as
+ * no value.
  *
  * @see Subscription#typeFrom
  */

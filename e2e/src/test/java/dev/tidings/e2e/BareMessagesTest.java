@@ -307,6 +307,18 @@ class BareMessagesTest {
     }
 
     @Test
+    void a_header_may_hold_its_text_as_bytes() {
+        var tidings = start(byHeader().idFrom(header("id")));
+        var type = "com.acme.Customer".getBytes(UTF_8);
+
+        for (var id : List.of("e-1".getBytes(UTF_8), new byte[] {(byte) 0xFF}))
+            send("customers", "created", TYPED.headers(Map.of("__TypeId__", type, "id", id)), ADA);
+
+        assertThat(take(handled).id()).isEqualTo("e-1");
+        assertThat(deadLetters(tidings, 1).getFirst().failure().detail()).contains("header:id has no text");
+    }
+
+    @Test
     void a_message_without_its_type_is_parked() {
         var tidings = start(byHeader().atLeastOnce());
 

@@ -1,7 +1,11 @@
 package dev.tidings.internal.consumer.intake;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tidings.Place;
 import dev.tidings.spi.IncomingMessage;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +53,21 @@ record Lookup(Place place, Kind kind, String name) {
     }
 
     private static @Nullable String textOf(@Nullable Object header) {
+        if (header instanceof byte[] bytes) return decoded(bytes);
         boolean isWhole = header instanceof Long
                 || header instanceof Integer
                 || header instanceof Short
                 || header instanceof Byte;
         return isWhole || header instanceof String ? String.valueOf(header) : null;
+    }
+
+    /** Some clients send a text as bytes. Replacing malformed ones would make different ids equal. */
+    private static @Nullable String decoded(byte[] bytes) {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException e) {
+            return null;
+        }
     }
 
     @Override
