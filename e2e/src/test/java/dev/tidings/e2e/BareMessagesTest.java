@@ -55,6 +55,15 @@ class BareMessagesTest {
     @BinaryMode(headers = "__TypeId__=com.acme.Customer")
     record Twin(long id) {}
 
+    private static final String ASSEMBLY =
+            ", Acme.Sales.Messages, Version=1.0.0.0, Culture=neutral, PublicKeyToken=null";
+    private static final String HIERARCHY = "Acme.Sales.CustomerLeft" + ASSEMBLY + ";Acme.Sales.ICustomerEvent"
+            + ASSEMBLY + ";Acme.Sales.IAudited" + ASSEMBLY;
+
+    @EventType(value = "customer.left", exchange = "customers")
+    @BinaryMode(headers = "NServiceBus.EnclosedMessageTypes=" + HIERARCHY)
+    record Left(long id) {}
+
     private static final String ADA = "{\"id\":7,\"email\":\"ada@example.org\",\"meta\":{\"eventId\":\"e-1\"}}";
     private static final String GRACE = "{\"id\":8,\"email\":\"grace@example.org\",\"meta\":{\"eventId\":\"e-2\"}}";
     private static final MessageProperties TYPED =
@@ -159,6 +168,17 @@ class BareMessagesTest {
 
         assertThat(take(handled).id()).isEqualTo(expected);
         assertThat(Place.parse(type)).hasToString(type);
+    }
+
+    @Test
+    void a_declared_value_may_be_longer_than_the_name_of_a_type() {
+        var name = "NServiceBus.EnclosedMessageTypes";
+        start(customers().on(Left.class, handler).typeFrom(header(name)).atLeastOnce());
+
+        send("customers", "customer.left", TYPED.headers(Map.of(name, HIERARCHY)), ADA);
+
+        assertThat(HIERARCHY).hasSizeGreaterThan(255);
+        assertThat(take(handled).data()).isEqualTo(new Left(7));
     }
 
     @Test

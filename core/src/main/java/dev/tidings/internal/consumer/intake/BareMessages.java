@@ -146,10 +146,11 @@ public final class BareMessages {
 
     private String typeOf(IncomingMessage incoming, Map<String, String> fields) {
         var value = type.in(incoming, fields);
-        if (value == null || value.length() > LONGEST_TYPE)
+        var name = value == null ? null : types.nameOf(value, incoming);
+        if (name == null || name.length() > LONGEST_TYPE)
             throw invalid("the type is missing: " + type + " has no text of 1 to " + LONGEST_TYPE
                     + " characters. Correct the publisher, or typeFrom(…) of the subscription");
-        return types.nameOf(value, incoming);
+        return name;
     }
 
     /**
