@@ -1,6 +1,7 @@
 package dev.tidings.contracts;
 
 import dev.tidings.Subject;
+import dev.tidings.internal.records.Marks;
 import java.util.List;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
@@ -15,7 +16,7 @@ final class SubjectName {
     static String of(Class<? extends Record> dataClass, JsonMapper mapper) {
         var components = List.of(dataClass.getRecordComponents());
         int index = 0;
-        while (index < components.size() && !components.get(index).isAnnotationPresent(Subject.class)) index++;
+        while (index < components.size() && !Marks.has(components.get(index), Subject.class)) index++;
         if (index == components.size()) return "";
         var context = mapper._deserializationContext();
         if (context.findRootValueDeserializer(mapper.constructType(dataClass)) instanceof BeanDeserializerBase bean) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tidings.Personal;
+import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.records.Nullness;
 import java.time.Year;
 import java.util.ArrayList;
@@ -216,7 +217,7 @@ final class Unmodelled {
         facts.add(Arrays.stream(record.getRecordComponents())
                 .map(component -> component.getName()
                         + nullsOf(Nullness.of(component))
-                        + (component.isAnnotationPresent(Personal.class) ? " personal" : ""))
+                        + (Marks.has(component, Personal.class) ? " personal" : ""))
                 .collect(Collectors.joining(", ", record.getSimpleName() + "(", ")")));
     }
 

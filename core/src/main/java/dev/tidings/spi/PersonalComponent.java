@@ -5,6 +5,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Personal;
 import dev.tidings.Subject;
 import dev.tidings.internal.records.KotlinMetadata;
+import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.records.Nullness;
 import dev.tidings.internal.records.RecordAdvice;
 import java.lang.reflect.Method;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A record component with {@link Personal}. Immutable. */
@@ -55,7 +55,7 @@ public final class PersonalComponent {
     /** Looks at all components, even after the first match, to find invalid marks. */
     private static boolean isIn(Type type, Set<Type> seen) {
         if (!seen.add(type)) return false;
-        if (type instanceof Class<?> plain) refuseIdleMarks(plain);
+        if (type instanceof Class<?> plain && !plain.isRecord()) refuseIdleMarks(plain);
         boolean found = false;
         switch (type) {
             case Class<?> record
@@ -84,19 +84,11 @@ public final class PersonalComponent {
     /** The compiler accepts the mark on any field. Without its component, the data would be written in plain text. */
     private static void refuseIdleMarks(Class<?> type) {
         for (var field : RecordAdvice.fieldsOf(type))
-            if (field.isAnnotationPresent(Personal.class) && !isMarkedComponent(type, field.getName()))
+            if (field.isAnnotationPresent(Personal.class))
                 throw new ConfigurationException(type.getName() + "." + field.getName()
                         + " has @Personal, but only the component of a record can be encrypted"
-                        + (type.isRecord()
-                                ? ". Its compiler has marked only the field: use Kotlin 2.4 or newer"
-                                : RecordAdvice.on(type))
+                        + RecordAdvice.on(type)
                         + ".");
-    }
-
-    private static boolean isMarkedComponent(Class<?> type, String name) {
-        return type.isRecord()
-                && Stream.of(type.getRecordComponents())
-                        .anyMatch(each -> each.getName().equals(name) && each.isAnnotationPresent(Personal.class));
     }
 
     /**
@@ -105,11 +97,11 @@ public final class PersonalComponent {
      * @throws ConfigurationException if the mark is invalid
      */
     public static @Nullable PersonalComponent of(RecordComponent component) {
-        var mark = component.getAnnotation(Personal.class);
+        var mark = Marks.of(component, Personal.class);
         if (mark == null) return null;
         var record = component.getDeclaringRecord();
         var name = record.getSimpleName() + "." + component.getName();
-        if (component.isAnnotationPresent(Subject.class))
+        if (Marks.has(component, Subject.class))
             throw new ConfigurationException(
                     name + " is a subject, which anyone can read, so it cannot be personal itself. Remove @Personal.");
         var isText = component.getType() == String.class;
@@ -128,13 +120,13 @@ public final class PersonalComponent {
     private static RecordComponent personOf(Class<?> record, Personal mark, String name) {
         var person = List.of(record.getRecordComponents()).stream()
                 .filter(each -> mark.of().isEmpty()
-                        ? each.isAnnotationPresent(Subject.class)
+                        ? Marks.has(each, Subject.class)
                         : each.getName().equals(mark.of()))
                 .findFirst()
                 .orElseThrow(() -> new ConfigurationException(name
                         + " is personal, but does not name its person. Name the component that has the person's id:"
                         + " @Personal(of = \"customerId\")."));
-        if (person.isAnnotationPresent(Personal.class))
+        if (Marks.has(person, Personal.class))
             throw new ConfigurationException(record.getSimpleName() + "." + person.getName()
                     + " identifies the person, so it cannot be personal itself. Remove @Personal there.");
         if (!IDS.contains(person.getType()))

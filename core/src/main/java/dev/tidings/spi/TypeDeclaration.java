@@ -7,6 +7,7 @@ import dev.tidings.Correlation;
 import dev.tidings.EventType;
 import dev.tidings.ReplyType;
 import dev.tidings.Subject;
+import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.internal.text.KeyText;
 import java.lang.reflect.Method;
@@ -169,7 +170,7 @@ final class TypeDeclaration {
     private @Nullable Method subjectAccessor() {
         RecordComponent found = null;
         for (var component : dataClass.getRecordComponents()) {
-            if (!component.isAnnotationPresent(Subject.class)) continue;
+            if (!Marks.has(component, Subject.class)) continue;
             if (found != null)
                 throw invalid(
                         dataClass,

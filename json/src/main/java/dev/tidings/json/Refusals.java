@@ -4,6 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Personal;
 import dev.tidings.TidingsException;
+import dev.tidings.internal.records.Marks;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import java.util.ArrayDeque;
@@ -128,6 +129,6 @@ final class Refusals {
 
     private static boolean hasPersonalComponent(Class<?> type) {
         return type.isRecord()
-                && Arrays.stream(type.getRecordComponents()).anyMatch(each -> each.isAnnotationPresent(Personal.class));
+                && Arrays.stream(type.getRecordComponents()).anyMatch(each -> Marks.has(each, Personal.class));
     }
 }

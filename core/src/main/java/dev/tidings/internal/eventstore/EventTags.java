@@ -4,6 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Personal;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.eventstore.Tagged;
+import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.text.KeyText;
 import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.Method;
@@ -32,9 +33,9 @@ final class EventTags {
     private static List<Component> componentsOf(Class<?> type) {
         var all = new ArrayList<Component>();
         for (var component : type.getRecordComponents()) {
-            var tagged = component.getAnnotation(Tagged.class);
+            var tagged = Marks.of(component, Tagged.class);
             if (tagged == null) continue;
-            if (component.isAnnotationPresent(Personal.class))
+            if (Marks.has(component, Personal.class))
                 throw new ConfigurationException(type.getName() + ": the component " + component.getName()
                         + " has @Personal and @Tagged. Tags stay readable for ever: remove one of the two.");
             var fault = KeyText.faultOf(component.getGenericType(), false);

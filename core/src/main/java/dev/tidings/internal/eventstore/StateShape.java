@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.Personal;
 import dev.tidings.eventstore.Snapshots;
+import dev.tidings.internal.records.Marks;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -84,7 +85,7 @@ final class StateShape {
         if (type.isSealed()) for (var permitted : type.getPermittedSubclasses()) addRisks(permitted, visited);
         if (!type.isRecord()) return;
         for (var component : type.getRecordComponents()) {
-            var mark = component.getAnnotation(Personal.class);
+            var mark = Marks.of(component, Personal.class);
             if (mark != null)
                 text.append(" personal ")
                         .append(type.getName())
