@@ -70,6 +70,7 @@ final class Refusals {
 
     private static String what(JacksonException e) {
         return switch (e) {
+            case InvalidDataException own -> own.getOriginalMessage();
             case InvalidNullException missing -> "is null or missing";
             case ValueInstantiationException refused ->
                 "is refused by its constructor"

@@ -1,5 +1,6 @@
 package dev.tidings.json;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -19,7 +20,10 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 
-/** Deserializers that read times only from texts, because a number has neither a unit nor a zone. */
+/**
+ * Deserializers that read times only from texts, because a number has neither a unit nor a zone. A time with
+ * {@code @JsonFormat(shape = NUMBER)} may also be what Jackson writes for it: seconds with a fraction, or an array.
+ */
 final class TimesAsText extends ValueDeserializerModifier {
 
     private static final long serialVersionUID = 1;
@@ -32,41 +36,59 @@ final class TimesAsText extends ValueDeserializerModifier {
             DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
         var type = bean.getBeanClass();
         var isTime = type.getPackageName().equals("java.time") && !NO_TIMES.contains(type);
-        return isTime ? new FromText(deserializer, type, false) : deserializer;
+        return isTime ? new FromText(deserializer, type, JsonFormat.Value.empty()) : deserializer;
     }
 
     private static final class FromText extends DelegatingDeserializer {
 
         private final Class<?> type;
 
-        /** A pattern such as {@code yyyyMMdd} gives digits a meaning. */
-        private final boolean hasPattern;
+        private final JsonFormat.Value format;
 
-        FromText(ValueDeserializer<?> deserializer, Class<?> type, boolean hasPattern) {
+        FromText(ValueDeserializer<?> deserializer, Class<?> type, JsonFormat.Value format) {
             super(TypedDeserializer.of(deserializer, type));
             this.type = type;
-            this.hasPattern = hasPattern;
+            this.format = format;
         }
 
         @Override
         protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> deserializer) {
-            return new FromText(deserializer, type, hasPattern);
+            return new FromText(deserializer, type, format);
         }
 
         @Override
         public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
             var contextual = (FromText) super.createContextual(context, property);
-            return findFormatOverrides(context, property, type).hasPattern()
-                    ? new FromText(contextual.getDelegatee(), type, true)
-                    : contextual;
+            return new FromText(contextual.getDelegatee(), type, findFormatOverrides(context, property, type));
         }
 
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) {
-            if (parser.currentToken() != JsonToken.VALUE_STRING || (!hasPattern && isNumber(parser.getString())))
+            if (isTimestamp(parser)) return timestamp(parser, context);
+            // A pattern such as yyyyMMdd gives digits a meaning.
+            if (parser.currentToken() != JsonToken.VALUE_STRING
+                    || (!format.hasPattern() && isNumber(parser.getString())))
                 context.reportWrongTokenException(this, JsonToken.VALUE_STRING, "a time is a text");
             var withoutZone = withoutZone(parser.getString());
             return withoutZone == null ? super.deserialize(parser, context) : withoutZone;
+        }
+
+        /** A whole number is none: it may be seconds or milliseconds. */
+        private static boolean isTimestamp(JsonParser parser) {
+            return parser.currentToken() == JsonToken.START_ARRAY
+                    || (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT
+                            && parser.getDecimalValue().scale() > 0);
+        }
+
+        private Object timestamp(JsonParser parser, DeserializationContext context) {
+            if (format.getShape() != JsonFormat.Shape.NUMBER)
+                throw new InvalidDataException(
+                        parser,
+                        "is a number or an array, but a time is a text. If Jackson 2 wrote it, as in Spring AMQP 3,"
+                                + " mark the component with @JsonFormat(shape = NUMBER)");
+            var time = super.deserialize(parser, context);
+            if (time == null) throw new InvalidDataException(parser, "is an empty array");
+            return time;
         }
 
         /**
