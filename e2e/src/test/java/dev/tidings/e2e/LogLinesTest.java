@@ -119,6 +119,21 @@ class LogLinesTest {
                 .doesNotContainKeys("traceId", "spanId");
     }
 
+    @Test
+    void the_log_has_the_stack_of_a_failed_broadcast_because_no_dead_letter_does() {
+        var tidings = applications.start(application -> application.subscribe(
+                Subscription.of(QUEUE).broadcast(() -> {}).on(UserCreated.class, (message, tx) -> {
+                    throw new IllegalStateException("no cache\nERROR forged");
+                })));
+        assertThat(take(after.all).getFormattedMessage()).startsWith("broadcast begins");
+
+        tidings.publisher().publish(new UserCreated("u1", "ada@example.org"));
+
+        assertThat(take(after.all).getFormattedMessage())
+                .contains("broadcast message dropped", "IllegalStateException", "at " + LogLinesTest.class.getName())
+                .doesNotContain("\nERROR");
+    }
+
     private Tidings.Builder handlerThatLogs(Tidings.Builder application) {
         return application.subscribe(Subscription.of(QUEUE)
                 .on(UserCreated.class, (message, tx) -> HANDLER.info("said by the handler of {}", message.id())));

@@ -1,5 +1,8 @@
 package dev.tidings.internal.consumer;
 
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.joining;
+
 import dev.tidings.Backoff;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
@@ -9,6 +12,7 @@ import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.consumer.failure.FailureSink;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
@@ -128,7 +132,12 @@ final class Broadcast implements FailureSink {
     /** Drops the message. Nobody could replay it, because its queue ends with this instance. */
     @Override
     public void store(InboundMessage message, Failure failure) {
-        log.error("broadcast message dropped, {}: {}: {}", message, failure.reason(), failure.detail());
+        // No dead letter keeps the stack, so the log must. The indent keeps foreign text from looking like a log line.
+        var stack = requireNonNullElse(failure.stack(), "")
+                .lines()
+                .map(line -> System.lineSeparator() + "\t" + LogText.of(line.strip()))
+                .collect(joining());
+        log.error("broadcast message dropped, {}: {}: {}{}", message, failure.reason(), failure.detail(), stack);
         missed();
         message.done();
     }
