@@ -31,6 +31,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.AbstractLazyCreationTargetSource;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -83,6 +84,12 @@ public final class TidingsAutoConfiguration {
 
     private static final String SOURCE_REMEDY =
             "Set spring.application.name, or tidings.source to a URI such as urn:shop:user-service.";
+
+    /** Runs before all beans, because a misspelt key may be the reason why one of them fails. */
+    @Bean
+    static BeanFactoryPostProcessor tidingsMisspeltKeys(Environment environment) {
+        return beans -> MisspeltKeys.warnOf(environment);
+    }
 
     @Bean
     static SubscribeMethods tidingsSubscribeMethods(ConfigurableListableBeanFactory beans) {

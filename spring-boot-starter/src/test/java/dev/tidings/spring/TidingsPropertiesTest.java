@@ -46,6 +46,24 @@ class TidingsPropertiesTest {
                 });
     }
 
+    @Test
+    void a_misspelt_key_is_named_without_its_value(CapturedOutput output) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(TidingsAutoConfiguration.class))
+                .withPropertyValues(
+                        "tidings.member-name=snake-case",
+                        "tidings.broker.url=" + SECRET,
+                        "tidings.broker.existingQueues[0]=a",
+                        "tidings.database.url=of-the-application")
+                .run(context -> assertThat(context).hasFailed());
+
+        assertThat(output.getAll().lines().filter(line -> line.contains("is not a setting")))
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("tidings.member-name is", "Write tidings.member-names"),
+                        line -> assertThat(line).contains("tidings.broker.url is", "Write tidings.broker.uri"));
+        assertThat(output).doesNotContain(SECRET);
+    }
+
     record Crew(String firstMate) {}
 
     @Test
