@@ -17,13 +17,17 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.env.Environment;
 
 /**
  * The properties {@code tidings.subscriptions.*}. A key is the name of a queue, which contains dots, followed by a
  * setting. The name may be plain, in quotes or in brackets.
+ *
+ * @param isSlice whether the context has only a part of the application, and so may lack the handlers of a queue
  */
-record SubscriptionSettings(Map<String, String> values) {
+record SubscriptionSettings(Map<String, String> values, boolean isSlice) {
 
     private static final int HIGHEST_CONCURRENCY = 32_767;
     private static final int HIGHEST_RATE = 1_000_000;
@@ -31,6 +35,17 @@ record SubscriptionSettings(Map<String, String> values) {
 
     SubscriptionSettings {
         values = Map.copyOf(values);
+    }
+
+    SubscriptionSettings(Map<String, String> values) {
+        this(values, false);
+    }
+
+    /** Each of Spring Boot's test slices switches the auto-configuration off with this property. */
+    static SubscriptionSettings of(Map<String, String> values, Environment environment) {
+        boolean isWhole =
+                environment.getProperty(EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, Boolean.class, true);
+        return new SubscriptionSettings(values, !isWhole);
     }
 
     /**
@@ -193,7 +208,7 @@ record SubscriptionSettings(Map<String, String> values) {
             var key = "tidings.subscriptions." + name;
             var setting = setting(name, key);
             var queue = unquoted(name.substring(0, name.length() - setting.suffix.length()));
-            if (!queues.contains(queue))
+            if (!queues.contains(queue) && !isSlice)
                 throw new InvalidPropertyException(
                         key,
                         "is set, but there is no subscription to the queue " + queue,

@@ -150,7 +150,8 @@ public final class TidingsAutoConfiguration {
         return new Declarations(
                 new MessageTypeScan(context).below(packages(properties, context)),
                 declared.with(
-                        customizers.orderedStream().toList(), new SubscriptionSettings(properties.subscriptions())),
+                        customizers.orderedStream().toList(),
+                        SubscriptionSettings.of(properties.subscriptions(), context.getEnvironment())),
                 sagas);
     }
 
