@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
+import dev.tidings.BinaryMode;
 import dev.tidings.Command;
 import dev.tidings.CommandHandler;
 import dev.tidings.CommandType;
@@ -462,6 +463,25 @@ class RequestTest {
         assertThatExceptionOfType(NoReplyException.class)
                 .isThrownBy(() -> caller().requester().request(TEA, PATIENT))
                 .withMessageContainingAll("its owner has replied, but the reply cannot be read", "quote-in-words");
+    }
+
+    @CommandType("pricing.ask-quote")
+    @BinaryMode
+    record Reserve(String article) implements Command<Reserved> {}
+
+    @ReplyType("pricing.reserved")
+    record Reserved() {}
+
+    @Test
+    void a_reply_in_binary_mode_is_not_taken_for_another_type() {
+        owner(Subscription.of(Pricing.QUEUE).answer(AskInWords.class, (message, tx) -> new QuoteInWords("sold out")));
+        var requester = applications
+                .start(application -> application.types(Reserve.class))
+                .requester();
+
+        assertThatExceptionOfType(NoReplyException.class)
+                .isThrownBy(() -> requester.request(new Reserve("tea"), PATIENT))
+                .withMessageContaining("quote-in-words");
     }
 
     @Test

@@ -66,6 +66,12 @@ public final class BinaryHeaders {
         return false;
     }
 
+    /** Returns null if the headers name no type. */
+    static @Nullable String typeIn(MessageProperties properties) {
+        var type = properties.text(PREFIX + "type");
+        return type != null ? type : properties.text(OTHER_PREFIX + "type");
+    }
+
     private static void put(Map<String, Object> headers, String attribute, @Nullable Object value) {
         if (value != null) headers.put(PREFIX + attribute, value.toString());
     }

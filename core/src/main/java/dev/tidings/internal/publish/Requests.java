@@ -125,7 +125,7 @@ public final class Requests implements Requester {
 
     private Object read(IncomingMessage reply, MessageTypes types, PendingMessage command) {
         try {
-            return dataOf(reply, types);
+            return dataOf(reply, types, command);
         } catch (RuntimeException e) {
             throw new NoReplyException(
                     "request " + command + ": its owner has replied, but the reply cannot be read: " + LogText.of(e),
@@ -134,11 +134,13 @@ public final class Requests implements Requester {
     }
 
     /** Another program replies with the data alone. That is enough if the command has only one type of reply. */
-    private Object dataOf(IncomingMessage reply, MessageTypes types) {
+    private Object dataOf(IncomingMessage reply, MessageTypes types, PendingMessage command) {
         try {
             return requireNonNull(format.decode(reply, types).data());
         } catch (InvalidMessageException | UnknownTypeException e) {
             if (types.all().size() > 1 || !ReplyAddress.isBare(reply.properties()) || isBeyondLimits(e)) throw e;
+            var named = BinaryHeaders.typeIn(reply.properties());
+            if (named != null && !named.equals(command.message().properties().type())) throw e;
             var type = types.all().iterator().next().name();
             return requireNonNull(
                     format.decode(asCloudEvent(reply, type), types).data());
