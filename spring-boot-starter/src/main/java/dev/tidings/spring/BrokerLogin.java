@@ -51,12 +51,17 @@ record BrokerLogin(
         if (StringUtils.hasText(bundle) && !address.isSecure())
             throw new InvalidPropertyException(
                     BUNDLE_KEY, "is set, but tidings.broker.uri has no TLS", "Use amqps://, or remove the bundle.");
-        // With a login in the URI, the application's provider may be for another broker.
         boolean hasLogin = String.valueOf(settings.uri()).matches("(?is).*(@|auth_mechanism=external).*");
+        var provided = hasLogin ? null : provided(context);
         return new BrokerLogin(
                 address,
-                hasLogin ? null : provided(context),
+                provided == null || hasOtherBroker(context) ? null : provided,
                 StringUtils.hasText(bundle) ? new BrokerCertificates(context).ofBundle(BUNDLE_KEY, bundle) : null);
+    }
+
+    /** The application's provider then belongs to Spring AMQP, and its secret must not reach the URI's broker. */
+    private static boolean hasOtherBroker(ApplicationContext context) {
+        return SpringRabbitProperties.of(context.getEnvironment()).isSet() || RabbitDetails.find(context) != null;
     }
 
     static BrokerLogin ofDetails(RabbitDetails details, SpringRabbitProperties properties, ApplicationContext context) {

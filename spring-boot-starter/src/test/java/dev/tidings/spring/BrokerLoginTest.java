@@ -102,6 +102,14 @@ class BrokerLoginTest {
         assertThat(login.credentials()).isNull();
     }
 
+    @Test
+    void the_provider_for_the_broker_of_spring_amqp_does_not_log_in_at_the_uri() {
+        context.registerBean(CredentialsProvider.class, () -> new DefaultCredentialsProvider("other", "other"));
+
+        assertThat(login("tidings.broker.uri=amqp://sea host=lake").credentials())
+                .isNull();
+    }
+
     @ParameterizedTest
     @CsvSource({"tidings.broker.uri=amqp://sea", "host=sea username=ignored"})
     void a_provider_of_credentials_is_refreshed_for_each_connection(String properties) {
