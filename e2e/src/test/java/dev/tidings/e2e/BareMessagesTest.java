@@ -354,12 +354,36 @@ class BareMessagesTest {
                 customers().typeFrom(routingKey()).atLeastOnce().retry(Backoff.none())));
         fails.set(true);
         send(ADA);
-        var dead = take(applications.deadLetters()).message();
+        var letters = applications.deadLetters();
+        var dead = take(letters).message();
+        applications.publishRaw(dead.properties(), dead.body());
+        var deadAgain = take(letters).message();
 
         fails.set(false);
-        applications.publishRaw(dead.properties(), dead.body());
+        applications.publishRaw(deadAgain.properties(), deadAgain.body());
 
         assertThat(take(handled).data()).isEqualTo(new Customer(7, "ada@example.org"));
+    }
+
+    /** Spring's RepublishMessageRecoverer fills most of a frame with a stack trace. */
+    @Test
+    void a_dead_letter_with_an_enormous_header_keeps_its_type_and_its_tenant() {
+        applications.start(
+                application -> application.subscribe(byHeader().atLeastOnce().retry(Backoff.none())));
+        fails.set(true);
+        var headers = Map.<String, Object>of(
+                "__TypeId__",
+                "com.acme.Customer",
+                "x-tenant-id",
+                "acme",
+                "x-exception-stacktrace",
+                "x".repeat(100_000));
+
+        send("customers", "created", MessageProperties.none().headers(headers), ADA);
+
+        assertThat(take(applications.deadLetters()).message().properties().headers())
+                .containsKeys("__TypeId__", "x-tenant-id")
+                .doesNotContainKey("x-exception-stacktrace");
     }
 
     @Test

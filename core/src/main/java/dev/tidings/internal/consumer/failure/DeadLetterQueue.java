@@ -11,6 +11,8 @@ import dev.tidings.spi.Topology;
 import dev.tidings.spi.store.Failure;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +64,7 @@ public final class DeadLetterQueue {
     }
 
     private Map<String, Object> headers(IncomingMessage original, Failure failure, Instant firstFailure) {
-        var theirs = original.properties().headers();
-        var headers = new HashMap<String, Object>(sizeOf(theirs) > LARGEST_ORIGINAL_HEADERS ? Map.of() : theirs);
+        var headers = withoutLargest(original.properties().headers());
         // RabbitMQ would send the copy to the queues that CC names, too. It removes BCC before a delivery.
         var carbonCopies = headers.remove("CC");
         if (carbonCopies != null) headers.put("tidings-dead-letter-origin-cc", carbonCopies);
@@ -72,12 +73,33 @@ public final class DeadLetterQueue {
         headers.put(DeadLetterHeaders.ATTEMPTS, failure.attempts());
         headers.put(DeadLetterHeaders.FIRST_FAILURE, firstFailure.toString());
         headers.put(DeadLetterHeaders.LAST_FAILURE, environment.now().toString());
-        headers.put(DeadLetterHeaders.ORIGIN_EXCHANGE, original.exchange());
-        headers.put(DeadLetterHeaders.ORIGIN_ROUTING_KEY, original.routingKey());
+        // A message that was moved back keeps its first route, which may be all that names its type.
+        if (!original.exchange().isEmpty() || !headers.containsKey(DeadLetterHeaders.ORIGIN_ROUTING_KEY)) {
+            headers.put(DeadLetterHeaders.ORIGIN_EXCHANGE, original.exchange());
+            headers.put(DeadLetterHeaders.ORIGIN_ROUTING_KEY, original.routingKey());
+        }
         headers.put(DeadLetterHeaders.ORIGIN_QUEUE, original.queue());
         if (failure.exception() != null) headers.put(DeadLetterHeaders.EXCEPTION, failure.exception());
         if (failure.stack() != null) headers.put(DeadLetterHeaders.STACK, failure.stack());
         return headers;
+    }
+
+    /** Keeps the small headers, because they may hold the type, the id and the tenant of the message. */
+    private static Map<String, Object> withoutLargest(Map<String, Object> theirs) {
+        var bySize = new ArrayList<>(theirs.entrySet());
+        bySize.sort(Comparator.comparingLong(DeadLetterQueue::sizeOfEntry));
+        var kept = new HashMap<String, Object>();
+        long size = sizeOf(kept);
+        for (var header : bySize) {
+            size += sizeOfEntry(header);
+            if (size > LARGEST_ORIGINAL_HEADERS) break;
+            kept.put(header.getKey(), header.getValue());
+        }
+        return kept;
+    }
+
+    private static long sizeOfEntry(Map.Entry<?, ?> entry) {
+        return sizeOf(entry.getKey()) + sizeOf(entry.getValue());
     }
 
     /** Returns the approximate size on the wire: type, length and content. */
@@ -88,7 +110,7 @@ public final class DeadLetterQueue {
                     case byte[] bytes -> bytes.length;
                     case Map<?, ?> map ->
                         map.entrySet().stream()
-                                .mapToLong(entry -> sizeOf(entry.getKey()) + sizeOf(entry.getValue()))
+                                .mapToLong(DeadLetterQueue::sizeOfEntry)
                                 .sum();
                     case List<?> list ->
                         list.stream().mapToLong(DeadLetterQueue::sizeOf).sum();
