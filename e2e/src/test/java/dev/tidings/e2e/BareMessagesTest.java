@@ -25,9 +25,13 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.store.Failure;
+import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.MessageHistory.Entry;
 import dev.tidings.spi.store.MessageHistory.Event;
+import dev.tidings.spi.store.UnhandledMessage;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.net.URI;
 import java.time.Duration;
@@ -299,6 +303,23 @@ class BareMessagesTest {
                 history("7").contains(Event.DUPLICATE) && history("8").contains(Event.HANDLED));
         assertThat(history("7")).containsOnlyOnce(Event.HANDLED);
         deadLetters(next, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"header:__TypeId__, com.acme.Customer", "routing-key, created"})
+    void a_version_that_knows_the_type_handles_its_dead_letters_when_it_starts(String place, String value)
+            throws Exception {
+        var bare = new IncomingMessage(QUEUE, "customers", "created", TYPED, ADA.getBytes(UTF_8));
+        var key = new InboxKey(QUEUE, URI.create("urn:tidings:bare:" + value), "7", Message.UNKNOWN_TIME);
+        store.unhandled()
+                .messages()
+                .store(
+                        new UnhandledMessage(bare, key, value, null, "7", false),
+                        new Failure(0, 0, "unknown-type", "no handler", null, null, null, true));
+
+        start(customers().typeFrom(Place.parse(place)).idFrom(field("id")));
+
+        assertThat(take(handled).data()).isEqualTo(new Customer(7, "ada@example.org"));
     }
 
     @ParameterizedTest

@@ -21,6 +21,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -138,6 +139,11 @@ public final class BareMessages {
                 headers);
         return new IncomingMessage(
                 incoming.queue(), incoming.exchange(), incoming.routingKey(), properties, incoming.body());
+    }
+
+    /** Returns the names under which a version without these types has stored their messages. */
+    List<String> otherNames() {
+        return types.values();
     }
 
     private static boolean isStructured(@Nullable String contentType) {

@@ -6,6 +6,7 @@ import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The types of one queue, by the values with which other programs name them. Immutable. */
@@ -37,6 +38,11 @@ final class BareTypes {
             throw new ConfigurationException("Subscription " + queue + ": " + lookup + " cannot tell " + other
                     + " from " + type.name() + ", because both have the value " + route.key()
                     + ". Change one, or take the type from another place.");
+    }
+
+    /** Returns the values that the types declare. */
+    List<String> values() {
+        return names.keySet().stream().map(Route::key).toList();
     }
 
     /** Returns the name of the type that declares this value. Otherwise the value itself is the name. */

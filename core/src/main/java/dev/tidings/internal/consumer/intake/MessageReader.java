@@ -50,6 +50,11 @@ public final class MessageReader {
         this.limits = limits;
     }
 
+    /** See {@link BareMessages#otherNames}. */
+    List<String> otherNames() {
+        return bare == null ? List.of() : bare.otherNames();
+    }
+
     /** Decodes a message. A failure, even an {@link Error}, is part of the result. */
     @SuppressWarnings("CatchingUnchecked") // an Error is a failure of this message only
     Content read(InboundMessage inbound) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,9 +80,9 @@ public final class ReturnReader {
     public ReturnReader(
             Subscription subscription, Returns returns, MessageReader messages, Gates gates, Environment environment) {
         this.queue = subscription.queue();
-        this.types = MessageTypes.of(subscription.handled()).all().stream()
-                .map(MessageType::name)
-                .toList();
+        var names = MessageTypes.of(subscription.handled()).all().stream().map(MessageType::name);
+        this.types =
+                Stream.concat(names, messages.otherNames().stream()).distinct().toList();
         this.returns = returns;
         this.most = 2 * subscription.concurrency();
         this.messages = messages;
