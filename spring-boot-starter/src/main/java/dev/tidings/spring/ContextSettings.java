@@ -23,7 +23,7 @@ final class ContextSettings {
         } catch (ConfigurationException e) {
             throw new InvalidPropertyException(
                     "tidings.propagate",
-                    "is invalid. " + e.getMessage(),
+                    "is invalid. " + String.valueOf(e.getMessage()).replaceFirst("\\.$", ""),
                     "List extensions, each with an optional header: tenant:x-tenant-id, baggage.");
         }
     }

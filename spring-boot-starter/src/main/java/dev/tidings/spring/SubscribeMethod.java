@@ -171,6 +171,8 @@ final class SubscribeMethod implements MessageHandler<Object> {
         var declared = arguments.get(index) == Argument.MESSAGE ? parameter.getGeneric(0) : parameter;
         var resolved = declared.resolve();
         if (resolved == RawData.class) return resolved;
+        if (!annotation().pattern().isEmpty() && (resolved == null || !resolved.isRecord()))
+            throw invalid("cannot take " + parameter + "; with a pattern, it must take a Message<RawData>");
         if (resolved == null || !(resolved.isRecord() || resolved.isSealed()))
             throw invalid("cannot take " + parameter + "; a parameter must be a record with @EventType or @CommandType,"
                     + " a sealed interface of such records, a Message of one, or the Transaction"

@@ -66,6 +66,11 @@ class SubscribePatternTest {
         void any(ShipLost lost) {}
     }
 
+    static class WithText {
+        @Subscribe(queue = "audit.queue", exchange = "ship.events", pattern = "#")
+        void any(String body) {}
+    }
+
     static class WithPartOfAWord {
         @Subscribe(queue = "audit.queue", exchange = "ship.events", pattern = "ship*")
         void any(RawData data) {}
@@ -75,6 +80,7 @@ class SubscribePatternTest {
     void a_wrong_method_fails_the_start_and_is_named() {
         assertRefused(WithoutPattern.class, "say which messages it gets");
         assertRefused(WithRecord.class, "it must take a Message<RawData>");
+        assertRefused(WithText.class, "it must take a Message<RawData>");
         assertRefused(WithPartOfAWord.class, "invalid pattern");
     }
 
