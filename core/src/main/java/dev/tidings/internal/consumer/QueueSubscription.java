@@ -47,87 +47,15 @@ public final class QueueSubscription implements Subscription {
     private final String queue;
     private final Map<Class<?>, Handling> handlers;
     private final PatternHandlings patterns;
-    private final Settings settings;
+    private final ConsumerSettings settings;
     private final Reach reach;
 
-    /**
-     * @param perSecond 0 for no limit
-     * @param ageBudget null for none
-     * @param timeout null for none
-     * @param retry null for the default
-     */
-    private record Settings(
-            int concurrency,
-            int perSecond,
-            @Nullable Duration ageBudget,
-            @Nullable Duration timeout,
-            boolean once,
-            int batch,
-            @Nullable RetryPolicy retry,
-            Ordering ordering,
-            @Nullable CircuitBreaker breaker,
-            BareRules bare) {
-
-        static final Settings DEFAULT =
-                new Settings(DEFAULT_CONCURRENCY, 0, null, null, true, 1, null, Ordering.NONE, null, BareRules.NONE);
-
-        Settings concurrency(int concurrency) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings perSecond(int perSecond) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings ageBudget(Duration ageBudget) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings timeout(Duration timeout) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings atLeastOnce() {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings batch(int batch) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings retry(RetryPolicy retry) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings ordering(Ordering ordering) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings breaker(CircuitBreaker breaker) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        Settings bare(BareRules bare) {
-            return new Settings(
-                    concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
-        }
-
-        RetryPolicy policy() {
-            return retry == null ? RetryPolicy.DEFAULT : retry;
-        }
-    }
-
     private QueueSubscription(
-            String queue, Map<Class<?>, Handling> handlers, PatternHandlings patterns, Settings settings, Reach reach) {
+            String queue,
+            Map<Class<?>, Handling> handlers,
+            PatternHandlings patterns,
+            ConsumerSettings settings,
+            Reach reach) {
         this.reach = reach;
         this.queue = queue;
         this.handlers = Map.copyOf(handlers);
@@ -171,7 +99,7 @@ public final class QueueSubscription implements Subscription {
 
     /** @throws ConfigurationException if the queue name is invalid */
     public static QueueSubscription of(String queue) {
-        return new QueueSubscription(queue, Map.of(), PatternHandlings.NONE, Settings.DEFAULT, Reach.DEFAULT);
+        return new QueueSubscription(queue, Map.of(), PatternHandlings.NONE, ConsumerSettings.DEFAULT, Reach.DEFAULT);
     }
 
     /** @throws IllegalArgumentException if an application has implemented the interface */
@@ -330,7 +258,7 @@ public final class QueueSubscription implements Subscription {
         return with(settings.breaker(requireNonNull(breaker, "breaker")));
     }
 
-    private QueueSubscription with(Settings other) {
+    private QueueSubscription with(ConsumerSettings other) {
         return new QueueSubscription(queue, handlers, patterns, other, reach);
     }
 
@@ -345,39 +273,8 @@ public final class QueueSubscription implements Subscription {
                 queue,
                 both.handlers,
                 patterns.and(queue, second.patterns),
-                merged(second.settings),
+                settings.and(second.settings, queue),
                 reach.and(second.reach, queue));
-    }
-
-    private Settings merged(Settings other) {
-        if (settings.retry() != null
-                && other.retry() != null
-                && !settings.retry().equals(other.retry()))
-            throw invalid("two subscriptions set different retries. Set them in one place.");
-        if (settings.breaker() != null
-                && other.breaker() != null
-                && !settings.breaker().equals(other.breaker()))
-            throw invalid("two subscriptions set different circuit breakers. Set it in one place.");
-        return new Settings(
-                Math.min(settings.concurrency(), other.concurrency()),
-                lowerRate(settings.perSecond(), other.perSecond()),
-                shorter(settings.ageBudget(), other.ageBudget()),
-                shorter(settings.timeout(), other.timeout()),
-                settings.once() || other.once(),
-                Math.min(settings.batch(), other.batch()),
-                settings.retry() == null ? other.retry() : settings.retry(),
-                settings.ordering().compareTo(other.ordering()) > 0 ? settings.ordering() : other.ordering(),
-                settings.breaker() == null ? other.breaker() : settings.breaker(),
-                settings.bare().and(other.bare(), queue));
-    }
-
-    private static int lowerRate(int one, int other) {
-        return one == 0 || other == 0 ? Math.max(one, other) : Math.min(one, other);
-    }
-
-    private static @Nullable Duration shorter(@Nullable Duration one, @Nullable Duration other) {
-        if (one == null || other == null) return one == null ? other : one;
-        return one.compareTo(other) < 0 ? one : other;
     }
 
     @Override
