@@ -22,6 +22,7 @@ final class SchedulableThreads {
         // Otherwise, the JVM keeps the blocked threads of dead processes for thread dumps. It reads this property when
         // the first thread starts.
         if (System.getProperty("jdk.trackAllThreads") == null) System.setProperty("jdk.trackAllThreads", "false");
+        startPollers();
         try {
             var method = Class.forName("java.lang.ThreadBuilders")
                     .getDeclaredMethod("newVirtualThread", Executor.class, String.class, int.class, Runnable.class);
@@ -29,6 +30,18 @@ final class SchedulableThreads {
             return method;
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new IllegalStateException("A simulation cannot run its threads on this JVM. " + REMEDY, e);
+        }
+    }
+
+    /**
+     * The JDK starts the virtual threads that watch all sockets when the first virtual thread waits for one. If that is
+     * a simulated thread, they end with its simulation, and no virtual thread of this JVM gets an answer any more.
+     */
+    private static void startPollers() {
+        try {
+            Class.forName("sun.nio.ch.Poller");
+        } catch (ClassNotFoundException e) {
+            // This JDK watches sockets in another way.
         }
     }
 
