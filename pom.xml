@@ -28,6 +28,8 @@
     <module>opentelemetry</module>
     <module>embedded</module>
     <module>contracts</module>
+    <module>operations</module>
+    <module>console</module>
     <module>cli</module>
     <module>spring-boot-starter</module>
     <module>spring-boot-test</module>
@@ -63,6 +65,8 @@
     <angus-mail.version>2.0.5</angus-mail.version>
     <greenmail.version>2.1.13</greenmail.version>
     <picocli.version>4.7.7</picocli.version>
+    <jte.version>3.2.5</jte.version>
+    <htmx.version>2.0.10</htmx.version>
 
     <!-- What it is tested with. -->
     <archunit.version>1.5.0</archunit.version>
@@ -70,6 +74,9 @@
     <awaitility.version>4.3.0</awaitility.version>
     <junit.version>6.1.3</junit.version>
     <netcrusher.version>0.10</netcrusher.version>
+    <jsoup.version>1.24.1</jsoup.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe.version>4.11.1</axe.version>
 
     <!-- What guards the build. -->
     <errorprone.version>2.52.0</errorprone.version>

@@ -70,6 +70,16 @@
       </dependency>
       <dependency>
         <groupId>dev.tidings</groupId>
+        <artifactId>tidings-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
+        <artifactId>tidings-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
         <artifactId>tidings-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -23,6 +23,14 @@
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-postgres</artifactId>
     </dependency>
     <dependency>

@@ -194,6 +194,10 @@
 
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-contracts</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

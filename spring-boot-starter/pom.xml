@@ -90,6 +90,11 @@
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-console</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-contracts</artifactId>
       <version>${project.version}</version>
       <optional>true</optional>

@@ -1,6 +1,5 @@
 package dev.tidings.cli;
 
-import dev.tidings.cli.access.EnvironmentVariables;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.contract.ContractsCommand;
 import dev.tidings.cli.doctor.DoctorCommand;
@@ -8,10 +7,11 @@ import dev.tidings.cli.event.EventsCommand;
 import dev.tidings.cli.explain.ExplainCommand;
 import dev.tidings.cli.saga.SagaCommand;
 import dev.tidings.cli.subscription.SubscriptionsCommand;
-import dev.tidings.cli.text.Tool;
 import dev.tidings.cli.unhandled.DeadLetterCommand;
 import dev.tidings.cli.unhandled.RetriesCommand;
 import dev.tidings.contracts.ContractException;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.text.Tool;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.InstantSource;

@@ -20,7 +20,8 @@ final class ApiTypes {
         return ARTIFACT.matcher(Files.readString(Path.of("..", "bom", "pom.xml")))
                 .results()
                 .map(artifact -> artifact.group(1))
-                .filter(module -> !module.equals("bom") && !module.equals("cli"))
+                .filter(module ->
+                        !List.of("bom", "cli", "operations", "console").contains(module))
                 .toList();
     }
 

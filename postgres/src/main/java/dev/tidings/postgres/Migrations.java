@@ -37,7 +37,8 @@ public final class Migrations {
             "V15__inbox_identity.sql",
             "V16__another_server.sql",
             "V17__bounded_work.sql",
-            "V18__recurrence.sql");
+            "V18__recurrence.sql",
+            "V19__operations.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -59,7 +59,8 @@ public final class StoreInspection {
             "event_tag",
             "event_state",
             "personal_key",
-            "recurrence");
+            "recurrence",
+            "audit");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """

@@ -2,7 +2,12 @@ package dev.tidings.cli.access;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.TidingsException;
-import dev.tidings.cli.text.Tool;
+import dev.tidings.operations.access.DatabaseAccess;
+import dev.tidings.operations.access.DatabaseReason;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.OldTables;
+import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
 import java.sql.SQLException;

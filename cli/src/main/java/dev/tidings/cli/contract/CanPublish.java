@@ -1,16 +1,16 @@
 package dev.tidings.cli.contract;
 
-import dev.tidings.cli.access.BrokerAccess;
-import dev.tidings.cli.access.EnvironmentVariables;
 import dev.tidings.cli.access.Exit;
-import dev.tidings.cli.access.HttpEndpoint;
-import dev.tidings.cli.access.ManagementPlugin;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.access.UnreachableException;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Table;
 import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.ContractFolder;
+import dev.tidings.operations.access.BrokerAccess;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.HttpEndpoint;
+import dev.tidings.operations.access.ManagementPlugin;
+import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.postgres.StoreInspection;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.tidings.cli.contract;
 
-import dev.tidings.cli.access.EnvironmentVariables;
 import dev.tidings.cli.access.Store;
+import dev.tidings.operations.access.EnvironmentVariables;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,9 +1,14 @@
 package dev.tidings.cli.doctor;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.cli.access.EnvironmentVariables;
-import dev.tidings.cli.access.HttpEndpoint;
-import dev.tidings.cli.text.Ages;
+import dev.tidings.cli.access.Exit;
+import dev.tidings.cli.text.AgeConverter;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.HttpEndpoint;
+import dev.tidings.operations.doctor.Diagnosis;
+import dev.tidings.operations.doctor.Doctor;
+import dev.tidings.operations.doctor.JsonReport;
+import dev.tidings.operations.doctor.WatchedQueue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -69,7 +74,7 @@ public final class DoctorCommand implements Callable<Integer> {
             names = "--max-age",
             paramLabel = "AGE",
             defaultValue = "60s",
-            converter = Ages.class,
+            converter = AgeConverter.class,
             description =
                     "How long a message may wait in the outbox, for example 500ms or 5m. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -104,7 +109,13 @@ public final class DoctorCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         out.println(json ? new JsonReport(diagnosis).text() : new TableReport(diagnosis, Ansi.AUTO.enabled()).text());
         out.flush();
-        return diagnosis.exitCode();
+        return exitCode(diagnosis);
+    }
+
+    /** A part that could not be checked outweighs findings elsewhere, because it may hide more of them. */
+    private static int exitCode(Diagnosis diagnosis) {
+        if (!diagnosis.isComplete()) return Exit.FAILED;
+        return diagnosis.findings().isEmpty() ? Exit.DONE : Exit.NOT_SO;
     }
 
     private Diagnosis diagnose() {

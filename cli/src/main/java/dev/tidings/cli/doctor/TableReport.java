@@ -1,7 +1,12 @@
 package dev.tidings.cli.doctor;
 
-import dev.tidings.cli.doctor.Finding.Severity;
 import dev.tidings.cli.text.Printable;
+import dev.tidings.operations.doctor.Diagnosis;
+import dev.tidings.operations.doctor.Finding;
+import dev.tidings.operations.doctor.Finding.Severity;
+import dev.tidings.operations.doctor.Part;
+import dev.tidings.operations.doctor.QueuePolicies;
+import dev.tidings.operations.doctor.UnaskedServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

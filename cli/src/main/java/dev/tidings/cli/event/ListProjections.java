@@ -2,10 +2,10 @@ package dev.tidings.cli.event;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.Ages;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Table;
 import dev.tidings.eventstore.ProjectionStatus;
+import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.EventInspection.OpenAppend;
 import dev.tidings.postgres.StoreInspection;
 import java.time.Duration;

@@ -1,8 +1,9 @@
 package dev.tidings.cli.explain;
 
-import dev.tidings.cli.access.EnvironmentVariables;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.story.Story;
 import dev.tidings.postgres.StoreInspection;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,10 +1,11 @@
 package dev.tidings.cli.explain;
 
-import dev.tidings.cli.explain.Story.Chapter;
-import dev.tidings.cli.explain.Story.Told;
-import dev.tidings.cli.text.Ages;
 import dev.tidings.cli.text.Printable;
-import dev.tidings.cli.text.Tool;
+import dev.tidings.operations.story.Story;
+import dev.tidings.operations.story.Story.Chapter;
+import dev.tidings.operations.story.Story.Told;
+import dev.tidings.operations.text.Ages;
+import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Unfinished;
 import dev.tidings.saga.Sagas.SagaView;
 import dev.tidings.spi.store.MessageHistory.Entry;

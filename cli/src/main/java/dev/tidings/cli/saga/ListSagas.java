@@ -2,10 +2,10 @@ package dev.tidings.cli.saga;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.Ages;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
+import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaFilter;

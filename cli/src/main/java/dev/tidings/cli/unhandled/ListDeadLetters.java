@@ -2,12 +2,12 @@ package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.Ages;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.DeadLetterGroup;
+import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.StoreInspection;
 import java.time.Duration;
 import java.time.Instant;

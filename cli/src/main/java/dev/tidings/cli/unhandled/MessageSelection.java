@@ -1,7 +1,7 @@
 package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.Ages;
+import dev.tidings.cli.text.AgeConverter;
 import dev.tidings.deadletter.UnhandledFilter;
 import java.time.Duration;
 import java.util.Set;
@@ -39,14 +39,14 @@ final class MessageSelection {
     @Option(
             names = "--older-than",
             paramLabel = "AGE",
-            converter = Ages.class,
+            converter = AgeConverter.class,
             description = "Last failure older than this age, for example 90s, 10m, 2h or 7d.")
     private @Nullable Duration olderThan;
 
     @Option(
             names = "--younger-than",
             paramLabel = "AGE",
-            converter = Ages.class,
+            converter = AgeConverter.class,
             description = "Last failure newer than this age.")
     private @Nullable Duration youngerThan;
 

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.cli.Parts;
+import dev.tidings.operations.access.DatabaseAccess;
+import dev.tidings.operations.access.DatabaseReason;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.UnreachableException;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;

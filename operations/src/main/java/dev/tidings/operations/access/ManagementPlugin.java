@@ -1,0 +1,118 @@
+package dev.tidings.operations.access;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A client of RabbitMQ's management plug-in. It logs in as the broker's user. */
+public final class ManagementPlugin {
+
+    private static final int OK = 200;
+    private static final Set<Integer> REFUSALS = Set.of(401, 403);
+    private static final int NOT_FOUND = 404;
+
+    private final HttpEndpoint address;
+    private final BrokerAccess access;
+
+    public ManagementPlugin(HttpEndpoint address, BrokerAccess access) {
+        this.address = address;
+        this.access = access;
+    }
+
+    public JsonNode connections() throws UnreachableException {
+        return ask("/api/connections");
+    }
+
+    /** Returns the consumers in the vhost of the broker's address. */
+    public JsonNode consumers() throws UnreachableException {
+        return ask("/api/consumers/" + encoded(access.vhost()));
+    }
+
+    /** Returns the names and arguments of the queues in the vhost of the broker's address. */
+    public JsonNode queues() throws UnreachableException {
+        return ask("/api/queues/" + encoded(access.vhost()) + "?columns=name,arguments");
+    }
+
+    /** Returns a queue with its policies; null if it does not exist. */
+    public @Nullable JsonNode queue(String name) throws UnreachableException {
+        var queue = ask("/api/queues/" + encoded(access.vhost()) + "/" + encoded(name));
+        return queue.isObject() ? queue : null;
+    }
+
+    /**
+     * Returns the queues and exchanges that get a message with this routing key from a topic exchange. The names of
+     * exchanges end with a slash. Empty if the exchange does not exist.
+     */
+    public Set<String> boundTo(String exchange, String routingKey) throws UnreachableException {
+        var bound = new TreeSet<String>();
+        var bindings = ask("/api/exchanges/" + encoded(access.vhost()) + "/" + encoded(exchange) + "/bindings/source");
+        for (var binding : bindings) {
+            var name = binding.path("destination").asString("");
+            if (matches(binding.path("routing_key").asString(""), routingKey))
+                bound.add(binding.path("destination_type").asString("").equals("exchange") ? name + "/" : name);
+        }
+        return bound;
+    }
+
+    /** Returns whether the pattern of a binding matches. A star stands for one word, a hash for any number of words. */
+    static boolean matches(String pattern, String routingKey) {
+        var expression = new StringBuilder();
+        for (var word : pattern.split("\\.", -1))
+            expression.append(
+                    switch (word) {
+                        case "*" -> "\\.[^.]*";
+                        case "#" -> "(\\.[^.]*)*";
+                        default -> "\\." + Pattern.quote(word);
+                    });
+        return Pattern.matches(expression.toString(), "." + routingKey);
+    }
+
+    private JsonNode ask(String path) throws UnreachableException {
+        try {
+            var answer = address.at(path).get(Map.of("Authorization", access.basicCredentials()));
+            if (answer.status() == OK) return answer.json();
+            if (answer.status() == NOT_FOUND
+                    && (path.contains("/bindings/") || (path.startsWith("/api/queues/") && isMissing(answer.json()))))
+                return JsonMapper.shared().createArrayNode();
+            throw unreachable(
+                    REFUSALS.contains(answer.status())
+                            ? "it refuses this user (HTTP " + answer.status() + ")"
+                            : "this is not a management plug-in (HTTP " + answer.status() + ")");
+        } catch (IOException e) {
+            throw unreachable("nothing answers");
+        } catch (JacksonException e) {
+            throw unreachable("this is not a management plug-in");
+        }
+    }
+
+    /** Any web server answers 404. Only the plug-in's own answer says that the queue is missing. */
+    private static boolean isMissing(JsonNode answer) {
+        return answer.path("error").asString("").equals("Object Not Found");
+    }
+
+    private UnreachableException unreachable(String why) {
+        return new UnreachableException(
+                toString(),
+                why,
+                "Correct --management, for example http://rabbit.example:15672. The user in TIDINGS_BROKER_URI needs"
+                        + " the tag monitoring (rabbitmqctl set_user_tags).");
+    }
+
+    private static String encoded(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Returns the name for findings. */
+    @Override
+    public String toString() {
+        return "management " + address;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.tidings.operations.doctor;
+
+import dev.tidings.operations.doctor.QueueProbe.Answer;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+
+final class QueueConsumers implements Check {
+
+    private static final String CODE = "queue-unconsumed";
+
+    private final QueueProbe probe;
+    private final WatchedQueue queue;
+
+    QueueConsumers(QueueProbe probe, WatchedQueue queue) {
+        this.probe = probe;
+        this.queue = queue;
+    }
+
+    @Override
+    public String about() {
+        return "queue " + queue.name();
+    }
+
+    @Override
+    public List<Finding> look() throws IOException, TimeoutException {
+        if (!(probe.ask(queue.name()) instanceof Answer.There there)) return List.of();
+        if (there.consumers() > 0)
+            return List.of(Finding.note(
+                    CODE, about(), "ready messages: " + there.ready() + ", consumers: " + there.consumers()));
+        var remedy = "Start the service that subscribes. If it runs, see its log and health."
+                + " It does not consume while its circuit breaker is open or its database is down.";
+        return List.of(
+                there.ready() > 0
+                        ? Finding.error(CODE, about(), "no consumer; waiting messages: " + there.ready(), remedy)
+                        : Finding.warning(CODE, about(), "no consumer; the queue is empty", remedy));
+    }
+}

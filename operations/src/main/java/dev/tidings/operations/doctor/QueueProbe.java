@@ -1,0 +1,81 @@
+package dev.tidings.operations.doctor;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Questions to the broker about queues. Each question has its own channel, because the broker closes the channel when
+ * it refuses.
+ */
+final class QueueProbe {
+
+    /** The arguments of queues that Tidings declares. */
+    private static final Map<String, Object> ARGUMENTS =
+            Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000);
+
+    private static final Map<String, Object> ARGUMENTS_IF_ORDERED =
+            Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000, "x-single-active-consumer", true);
+
+    private final Connection connection;
+
+    QueueProbe(Connection connection) {
+        this.connection = connection;
+    }
+
+    sealed interface Answer {
+
+        /** @param ready messages that wait for a consumer, without those in delivery */
+        record There(int ready, int consumers) implements Answer {}
+
+        record NotThere(String text) implements Answer {}
+
+        /** The queue exists, but this user may not use it, or its arguments differ. */
+        record Refused(int code, String text) implements Answer {}
+    }
+
+    Answer ask(String queue) throws IOException, TimeoutException {
+        return onChannel(channel -> channel.queueDeclarePassive(queue));
+    }
+
+    /** Declares an existing queue again, to compare its arguments with those of Tidings. Never creates a queue. */
+    Answer declareAgain(String queue) throws IOException, TimeoutException {
+        var there = ask(queue);
+        if (!(there instanceof Answer.There)) return there;
+        var answer = declare(queue, ARGUMENTS);
+        var ifOrdered = answer instanceof Answer.Refused ? declare(queue, ARGUMENTS_IF_ORDERED) : answer;
+        return ifOrdered instanceof Answer.There ? ifOrdered : answer;
+    }
+
+    private Answer declare(String queue, Map<String, Object> arguments) throws IOException, TimeoutException {
+        return onChannel(channel -> channel.queueDeclare(queue, true, false, false, arguments));
+    }
+
+    private interface Question {
+        AMQP.Queue.DeclareOk ask(Channel channel) throws IOException;
+    }
+
+    private Answer onChannel(Question question) throws IOException, TimeoutException {
+        var channel = connection.createChannel();
+        if (channel == null) throw new IOException("the connection has no channel left");
+        try {
+            var answer = question.ask(channel);
+            channel.close();
+            return new Answer.There(answer.getMessageCount(), answer.getConsumerCount());
+        } catch (IOException e) {
+            if (e.getCause() instanceof ShutdownSignalException signal
+                    && signal.getReason() instanceof AMQP.Channel.Close close) return no(close);
+            throw e;
+        }
+    }
+
+    private static Answer no(AMQP.Channel.Close close) {
+        return close.getReplyCode() == AMQP.NOT_FOUND
+                ? new Answer.NotThere(close.getReplyText())
+                : new Answer.Refused(close.getReplyCode(), close.getReplyText());
+    }
+}

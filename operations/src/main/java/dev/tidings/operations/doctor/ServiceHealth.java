@@ -1,0 +1,146 @@
+package dev.tidings.operations.doctor;
+
+import dev.tidings.operations.access.HttpEndpoint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** Check of a service's health endpoint, in the format of Spring Boot Actuator. */
+final class ServiceHealth implements Check {
+
+    static final String OPEN = "circuit-breaker-open";
+
+    private static final String UNHEALTHY = "service-unhealthy";
+
+    /** The service works, but a person should look. */
+    private static final String ATTENTION = "ATTENTION";
+
+    /** Details with their own findings. */
+    private static final Set<String> EXPECTED =
+            Set.of("broker", "reason", "conditions", "circuitBreakers", "stuckHandlers", "failingTicks");
+
+    private final HttpEndpoint address;
+
+    ServiceHealth(HttpEndpoint address) {
+        this.address = address;
+    }
+
+    @Override
+    public String about() {
+        return "service " + address;
+    }
+
+    @Override
+    public List<Finding> look() {
+        try {
+            return judge(address.get(Map.of()).json());
+        } catch (IOException e) {
+            return List.of(unreachable("nothing answers"));
+        } catch (JacksonException e) {
+            return List.of(unreachable("this is not a health endpoint"));
+        }
+    }
+
+    private Finding unreachable(String why) {
+        return Finding.error(
+                "service-unreachable",
+                about(),
+                why,
+                "Start the service, or correct --health. With Spring Boot the URL ends in /actuator/health.");
+    }
+
+    private List<Finding> judge(JsonNode health) {
+        var tidings = health.path("components").path("tidings");
+        var details = tidings.path("details");
+        if (!health.path("status").isString()) return List.of(unreachable("this is not a health endpoint"));
+        if (details.isMissingNode())
+            return List.of(Finding.warning(
+                    "health-hidden",
+                    about(),
+                    "says " + health.path("status").asString() + " but shows no details of Tidings",
+                    "Set management.endpoint.health.show-details=always in the service."));
+        var findings = new ArrayList<Finding>();
+        for (var condition : details.path("conditions")) findings.add(refused(condition));
+        findings.add(ofStatus(
+                tidings.path("status").asString(), details.path("reason").asString("")));
+        details.properties().stream()
+                .filter(each -> !EXPECTED.contains(each.getKey()))
+                .forEach(each -> findings.add(attention(each.getKey(), each.getValue())));
+        details.path("stuckHandlers").properties().forEach(each -> findings.add(stuck(each.getKey(), each.getValue())));
+        details.path("failingTicks").properties().forEach(each -> findings.add(tick(each.getKey(), each.getValue())));
+        details.path("circuitBreakers").properties().forEach(each -> {
+            var state = each.getValue().asString();
+            if (!state.equals("CLOSED")) findings.add(withheld(each.getKey(), state));
+        });
+        return findings;
+    }
+
+    /** Reports something that the broker refuses to the service, while the rest of the service works. */
+    private Finding refused(JsonNode condition) {
+        return Finding.error(
+                "broker-refuses",
+                about(),
+                condition.path("about").asString("") + ": "
+                        + condition.path("reason").asString(""),
+                condition.path("remedy").asString(""));
+    }
+
+    private Finding ofStatus(String status, String reason) {
+        return status.equals("UP") || status.equals(ATTENTION)
+                ? Finding.note(UNHEALTHY, about(), "up")
+                : Finding.error(
+                        UNHEALTHY,
+                        about(),
+                        "Tidings is " + status + (reason.isEmpty() ? "" : ": " + reason),
+                        "See the service's log, and check that the broker runs and accepts messages.");
+    }
+
+    /** Reports another detail, which stands for work that waits for a person. */
+    private Finding attention(String detail, JsonNode value) {
+        var told = value.isObject()
+                ? value.properties().stream()
+                        .map(each -> each.getKey() + ": " + text(each.getValue()))
+                        .collect(Collectors.joining("; "))
+                : text(value);
+        return Finding.warning(
+                "service-attention",
+                about(),
+                detail + ": " + told,
+                "Run the doctor with TIDINGS_DATABASE_URL of the service's database. It then says what to do.");
+    }
+
+    private Finding stuck(String queue, JsonNode count) {
+        return Finding.warning(
+                "handlers-stuck",
+                about(),
+                "handlers of " + queue + " that do not return: " + text(count),
+                "Search this instance's log for \"handler stuck\": the stack shows where each one waits. Remove the"
+                        + " cause, or restart the instance. A timeout on the subscription ends such attempts.");
+    }
+
+    private Finding tick(String name, JsonNode reason) {
+        return Finding.warning(
+                "tick-fails",
+                about(),
+                "recurring message " + name + " is not published: " + text(reason),
+                "Remove the cause; this instance's log has the stack. After ten attempts, restart the instance before"
+                        + " the next tick is due.");
+    }
+
+    private static String text(JsonNode value) {
+        return value.isString() ? value.asString() : value.toString();
+    }
+
+    private static Finding withheld(String queue, String state) {
+        return Finding.warning(
+                OPEN,
+                "queue " + queue,
+                "its circuit breaker is " + state + ", so its messages wait",
+                "Fix the service that its handlers call. The circuit breaker then closes by itself.");
+    }
+}
