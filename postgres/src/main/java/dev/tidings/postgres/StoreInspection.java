@@ -60,6 +60,10 @@ public final class StoreInspection {
             "event_state",
             "personal_key",
             "recurrence",
+            "service_queue",
+            "service_binding",
+            "service_publication",
+            "service_saga_step",
             "audit");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
