@@ -2,6 +2,9 @@ package dev.tidings.cli.access;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.TidingsException;
+import dev.tidings.cli.text.JsonText;
+import dev.tidings.operations.Action;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.EnvironmentVariables;
@@ -11,6 +14,7 @@ import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -19,6 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The database of the environment, and the schema that the operator chose. Runs the work of a verb and reports why the
@@ -38,6 +43,9 @@ public final class Store {
             description = "Schema with the tables of Tidings, if the database has several.")
     private @Nullable String schema;
 
+    /** Null unless the verb covers several schemas. */
+    private @Nullable SeveralSchemas several;
+
     public Store(EnvironmentVariables environment) {
         this.environment = environment;
     }
@@ -54,20 +62,142 @@ public final class Store {
         int on(List<StoreInspection> stores) throws SQLException, InterruptedException;
     }
 
-    /** Returns a command to suggest, for the same schema as this call. */
+    /** The work of a verb on one service. */
+    public interface ServiceWork {
+        /** @return the exit code */
+        int on(Service service) throws SQLException, InterruptedException;
+    }
+
+    /** The work of a verb on several services. */
+    public interface ServicesWork {
+        /** @return the exit code */
+        int on(List<Service> services) throws SQLException, InterruptedException;
+    }
+
+    /** Tells whether a service has the thing that a verb shows. */
+    public interface Search {
+        boolean findsIn(Service service) throws SQLException;
+    }
+
+    /** Returns a command to suggest, for the schema that the output is about. */
     public String command(String words) {
-        return Tool.COMMAND + " " + words + (schema == null ? "" : " --schema " + schema);
+        return Tool.COMMAND + " " + (schema == null ? options(words) : words + " --schema " + schema);
+    }
+
+    /** Returns options to add to this call, such as those of the next page. They name one of several schemas. */
+    public String options(String words) {
+        var current = currentSchema();
+        return current == null ? words : words + " --schema " + current;
+    }
+
+    /** Returns an action of the user who runs this tool, for the audit trail. */
+    public Action action(String what, String about, String why) {
+        return new Action(System.getProperty("user.name") + " (command line)", what, about, why);
     }
 
     /** Runs the work on the chosen or only schema, and returns the exit code. */
     public int with(Work work) {
-        return withDatabase((database, address) -> {
-            var store = StoreInspection.of(database, schemaOf(database));
-            var missing = store.missingTables();
-            return missing.isEmpty()
-                    ? run(all -> work.on(store), List.of(store))
-                    : lacks(store, missing, database, address);
+        return withService(service -> work.on(service.store()));
+    }
+
+    /** Runs the work on the chosen or only schema. Verbs that change something use this. */
+    public int withService(ServiceWork work) {
+        return withDatabase(
+                (database, address) -> onOne(schemaOf(database), database, address, all -> work.on(all.getFirst())));
+    }
+
+    /**
+     * Runs the work of a listing verb on the chosen schema, or on each. The parts of the text get a heading, and the
+     * documents of {@link #printJson} become one.
+     */
+    public int withEach(ServiceWork work) {
+        return withServices(services -> {
+            var all = several;
+            if (all == null) return work.on(services.getFirst());
+            all.gatherJson();
+            int exitCode = all.isComplete() ? Exit.DONE : Exit.NOT_SO;
+            for (var service : services) {
+                if (!printed()) break;
+                turnTo(service);
+                exitCode = Math.max(exitCode, work.on(service));
+            }
+            all.gathered().ifPresent(document -> printLine(JsonText.indented(document)));
+            return exitCode;
         });
+    }
+
+    /**
+     * Runs the work of a verb that shows one thing. Of several schemas, it takes the one that has the thing.
+     *
+     * @param thing its name in a sentence, such as {@code dead letter 7}
+     */
+    public int withOwner(String thing, Search search, ServiceWork work) {
+        return withServices(services -> {
+            if (several == null) return work.on(services.getFirst());
+            var owners = new ArrayList<Service>();
+            for (var service : services) if (search.findsIn(service)) owners.add(service);
+            if (owners.size() > 1)
+                throw wrong("Several schemas have " + thing + ". Choose one: " + options(names(owners)));
+            if (owners.isEmpty()) {
+                complain("There is no " + thing + " in the schemas " + String.join(", ", names(services)) + ".");
+                return Exit.NOT_SO;
+            }
+            turnTo(owners.getFirst());
+            return work.on(owners.getFirst());
+        });
+    }
+
+    /** Runs the work of a reading verb on the chosen schema, or on all. It names those that it must leave out. */
+    public int withServices(ServicesWork work) {
+        return withDatabase((database, address) -> {
+            var names = schema == null ? StoreInspection.schemas(database) : List.of(schema);
+            if (names.size() < 2) return onOne(schemaOf(database), database, address, work);
+            var all = names.stream()
+                    .map(name -> new Service(name, database, name))
+                    .toList();
+            var whole = all.stream()
+                    .filter(service -> service.store().missingTables().isEmpty())
+                    .toList();
+            if (whole.isEmpty()) return lacksAll(address, stores(all));
+            for (var service : all)
+                if (!whole.contains(service))
+                    complain("Schema " + service.name() + " is left out, because it lacks tables. --schema "
+                            + service.name() + " names them.");
+            several = new SeveralSchemas(whole.size() == all.size());
+            return run(stores -> work.on(whole), stores(whole));
+        });
+    }
+
+    /** Says which service the following output is about. With one schema, it changes nothing. */
+    public void turnTo(Service service) {
+        if (several != null) several.turnTo(service.name());
+    }
+
+    /** Returns the schema that the output must name; null if the verb covers only one. */
+    public @Nullable String currentSchema() {
+        return several == null ? null : several.current();
+    }
+
+    /** Refuses an option that has a meaning in one schema only, such as the position of a page. */
+    public void requireOneSchema(String option) {
+        if (several != null) throw wrong(option + " belongs to one schema. Add --schema.");
+    }
+
+    private int onOne(String name, DataSource database, String address, ServicesWork work)
+            throws SQLException, InterruptedException {
+        var service = new Service(name, database, name);
+        var missing = service.store().missingTables();
+        return missing.isEmpty()
+                ? run(all -> work.on(List.of(service)), List.of(service.store()))
+                : lacks(service.store(), missing, database, address);
+    }
+
+    private static List<String> names(List<Service> services) {
+        return services.stream().map(Service::name).toList();
+    }
+
+    private static List<StoreInspection> stores(List<Service> services) {
+        return services.stream().map(Service::store).toList();
     }
 
     /** Runs the work on the chosen schema, or on all schemas with complete tables. */
@@ -91,6 +221,9 @@ public final class Store {
     private int run(WorkOnAll work, List<StoreInspection> stores) throws SQLException, InterruptedException {
         try {
             return work.on(stores);
+        } catch (SQLException e) {
+            if (!DatabaseReason.isOtherVersion(e)) throw e;
+            return failed(DatabaseReason.of(e), firstUpdate(stores).orElseThrow(() -> e));
         } catch (TidingsException e) {
             var refused = DatabaseReason.behind(e);
             if (refused == null || !DatabaseReason.isOtherVersion(refused)) throw e;
@@ -179,7 +312,25 @@ public final class Store {
         return new ParameterException(spec.commandLine(), message);
     }
 
+    /** Prints text for people. Of several schemas, a heading names the one that it is about. */
     public void print(Object text) {
+        if (several != null) several.heading().ifPresent(this::printLine);
+        printLine(text);
+    }
+
+    /** Prints the verb's document. Of several schemas, it names the one that it is about. */
+    public void printJson(ObjectNode document) {
+        if (several == null) printLine(JsonText.indented(document));
+        else if (several.gathersJson()) several.gather(document);
+        else printLine(JsonText.indented(several.labelled(document)));
+    }
+
+    /** Prints one of many documents on a line. Of several schemas, it names the one that it is about. */
+    public void printJsonLine(ObjectNode document) {
+        printLine(JsonText.line(several == null ? document : several.labelled(document)));
+    }
+
+    private void printLine(Object text) {
         var out = spec.commandLine().getOut();
         out.println(text);
         out.flush();
