@@ -86,10 +86,11 @@ final class PostgresAnnouncements implements Announcements {
 
     @Override
     public boolean retire(String queue) {
+        boolean wasRecorded = new PostgresServiceRecords(database, schema).retire(queue);
         return database.ask(connection -> {
             try (var statement = connection.prepareStatement(schema.in(RETIRE))) {
                 statement.setString(1, queue);
-                return statement.executeUpdate() > 0;
+                return statement.executeUpdate() > 0 || wasRecorded;
             }
         });
     }

@@ -27,6 +27,7 @@ import dev.tidings.spi.store.Retention;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Schedule;
+import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.Unhandled;
 import java.util.List;
@@ -260,5 +261,10 @@ public final class PostgresStore implements Store {
     @Override
     public Recurrences recurrences() {
         return recurrences;
+    }
+
+    @Override
+    public ServiceRecords serviceRecords() {
+        return new PostgresServiceRecords(database, schema);
     }
 }

@@ -231,9 +231,11 @@ public final class StoreInspection {
         });
     }
 
-    /** Returns the queues whose messages the inbox remembers. */
+    /** Returns the lasting queues that services have recorded, and those whose messages the inbox remembers. */
     public Set<String> consumers() {
-        return database.ask(connection -> new TreeSet<>(strings(connection, schema.in(CONSUMERS))));
+        var queues = new TreeSet<>(new PostgresServiceRecords(database, schema).lastingQueues());
+        queues.addAll(database.ask(connection -> strings(connection, schema.in(CONSUMERS))));
+        return queues;
     }
 
     /** Returns the queues whose messages were handled in the last week. */

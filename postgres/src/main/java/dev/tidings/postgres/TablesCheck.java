@@ -122,8 +122,10 @@ final class TablesCheck {
 
     private void requireRights(Connection connection) throws SQLException {
         var denied = new ArrayList<String>();
+        var needed = new ArrayList<>(StoreInspection.tables());
+        needed.removeAll(PostgresServiceRecords.TABLES);
         try (var statement = connection.prepareStatement(schema.in(NOT_ALLOWED))) {
-            statement.setArray(1, SqlArrays.of(connection, "text", StoreInspection.tables(), table -> table));
+            statement.setArray(1, SqlArrays.of(connection, "text", needed, table -> table));
             statement.setArray(2, SqlArrays.of(connection, "text", Migrations.functions(), function -> function));
             try (var rows = statement.executeQuery()) {
                 while (rows.next()) denied.add(rows.getString(1));

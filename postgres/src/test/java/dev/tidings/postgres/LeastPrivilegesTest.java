@@ -4,13 +4,19 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.ConfigurationException;
+import dev.tidings.EventType;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
+import dev.tidings.json.CloudEventsJson;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;
+import dev.tidings.testkit.memory.InMemoryBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +201,31 @@ class LeastPrivilegesTest implements StoreContract {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll("Role " + SERVICE, "schema " + schema.name());
     }
+
+    @Test
+    void a_service_runs_without_the_right_to_record_its_queues() throws SQLException {
+        for (var table : PostgresServiceRecords.TABLES)
+            revoke("all on " + schema.name() + "." + table + " from " + SERVICE);
+        var handled = new CopyOnWriteArrayList<Knocked>();
+
+        try (var tidings = Tidings.builder()
+                .source("urn:door")
+                .broker(InMemoryBroker.create().connect())
+                .format(CloudEventsJson.format())
+                .store(schema.store())
+                .subscribe(Subscription.of("door").on(Knocked.class, (message, tx) -> handled.add(message.data())))
+                .build()) {
+            tidings.start();
+            tidings.inTransaction(tx -> tx.publish(new Knocked("Ada")));
+
+            await().until(() -> handled.contains(new Knocked("Ada")));
+        }
+        assertThat(StoreInspection.of(requireNonNull(service), schema.name()).consumers())
+                .isSubsetOf("door");
+    }
+
+    @EventType("door.knocked")
+    record Knocked(String who) {}
 
     @Test
     void functions_of_others_in_the_schema_need_no_right() throws SQLException {

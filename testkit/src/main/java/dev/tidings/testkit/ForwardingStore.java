@@ -22,6 +22,7 @@ import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Retention;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.Unhandled;
 import java.util.List;
@@ -147,5 +148,10 @@ public abstract class ForwardingStore implements Store {
     @Override
     public @Nullable Recurrences recurrences() {
         return store.recurrences();
+    }
+
+    @Override
+    public @Nullable ServiceRecords serviceRecords() {
+        return store.serviceRecords();
     }
 }

@@ -138,7 +138,7 @@ public final class QueueSubscription implements Subscription {
         return patterns;
     }
 
-    Set<RoutePattern> patterns() {
+    public Set<RoutePattern> patterns() {
         return patterns.patterns();
     }
 
@@ -227,7 +227,7 @@ public final class QueueSubscription implements Subscription {
         return reach;
     }
 
-    boolean isBroadcast() {
+    public boolean isBroadcast() {
         return reach.isBroadcast();
     }
 

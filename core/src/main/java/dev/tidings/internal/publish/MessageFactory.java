@@ -36,6 +36,7 @@ final class MessageFactory {
     private final Interception interception;
     private final Environment environment;
     private final TimeOrderedIds ids;
+    private final PublishedTypes published = new PublishedTypes();
 
     MessageFactory(
             URI source,
@@ -89,6 +90,10 @@ final class MessageFactory {
         return interception;
     }
 
+    PublishedTypes published() {
+        return published;
+    }
+
     URI source() {
         return source;
     }
@@ -107,6 +112,7 @@ final class MessageFactory {
 
     private PendingMessage pending(Message<? extends Record> message, MessageFormat writing) {
         var type = types.typeOf(message.data().getClass());
+        published.note(type);
         var requester = type.kind() == MessageType.Kind.REPLY ? ReplyAddress.on(message) : null;
         if (requester != null) return requester.pending(reply(message, type, writing, requester));
         return new PendingMessage(

@@ -53,6 +53,11 @@ public final class Messaging {
         return publisher;
     }
 
+    /** Returns the types that have been published here, in any way. */
+    public PublishedTypes published() {
+        return factory.published();
+    }
+
     /** Returns a requester that refuses calls inside these transactions. */
     public Requests requests(Broker broker, MessageFormat format, Transactions transactions, Environment environment) {
         return new Requests(broker, factory, format, transactions, environment);

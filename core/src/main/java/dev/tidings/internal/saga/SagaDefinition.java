@@ -151,13 +151,19 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
 
     /** Returns the types of all messages that the saga sends, publishes or begins with. */
     Set<Class<?>> published() {
+        var all = sent();
+        if (frame.start() != null) all.add(frame.start().event()); // usually an event of the same application
+        return all;
+    }
+
+    /** Returns the types of its commands, and of the events with which it ends. */
+    Set<Class<?>> sent() {
         var all = new HashSet<Class<?>>();
         commandSteps().forEach(step -> {
             all.add(step.command());
             var compensation = step.step().compensation();
             if (compensation != null) all.add(compensation.command());
         });
-        if (frame.start() != null) all.add(frame.start().event()); // usually an event of the same application
         if (frame.completed() != null) all.add(frame.completed().event());
         if (frame.compensated() != null) all.add(frame.compensated().event());
         return all;

@@ -17,7 +17,7 @@ public interface Announcements {
     List<Announcement> list();
 
     /**
-     * Deletes the announcements of a queue that nobody consumes any more.
+     * Deletes the announcements of a queue that nobody consumes any more, and its entry in the {@link ServiceRecords}.
      *
      * @return false if there was none
      */

@@ -97,4 +97,9 @@ public interface Store {
     default @Nullable Recurrences recurrences() {
         return null;
     }
+
+    /** Returns the record of what services consist of, for operators. Default null: the store keeps none. */
+    default @Nullable ServiceRecords serviceRecords() {
+        return null;
+    }
 }

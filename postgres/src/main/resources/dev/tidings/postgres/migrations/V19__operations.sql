@@ -16,7 +16,7 @@ create table audit (
 -- END
 -- What the services of this schema consist of. Each running instance writes its rows at its start and renews seen_at
 -- every minute, so the rows of all versions stand side by side. A running instance deletes rows that nobody has renewed
--- for 30 days. A lasting queue and its bindings stay until a person retires it, because it still gets messages.
+-- for 30 days. A lasting queue stays, with its last bindings, until a person retires it: it still gets messages.
 
 create table service_queue (
     source     text        not null,

@@ -93,7 +93,11 @@ class ContextTest {
                         "inbox_horizon",
                         "outbox_lane",
                         "outbox_relay",
-                        "recurrence"));
+                        "recurrence",
+                        "service_binding",
+                        "service_publication",
+                        "service_queue",
+                        "service_saga_step"));
     }
 
     static class TwoDatabases {

@@ -17,6 +17,7 @@ import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Schedule;
+import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.Unhandled;
 import dev.tidings.spi.store.UnhandledMessages;
@@ -161,6 +162,12 @@ public final class SimulatedStore extends ForwardingStore {
     public @Nullable Recurrences recurrences() {
         var recurrences = super.recurrences();
         return recurrences == null ? null : port(Recurrences.class, recurrences);
+    }
+
+    /** Returns null: no engine reads the record, and its calls would only change the run of each seed. */
+    @Override
+    public @Nullable ServiceRecords serviceRecords() {
+        return null;
     }
 
     /** Does nothing, because the underlying store is already verified. */

@@ -1,0 +1,103 @@
+package dev.tidings.internal.description;
+
+import static java.util.Comparator.comparing;
+
+import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.saga.SagaOutline;
+import dev.tidings.saga.Saga;
+import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.store.ServiceRecords.Binding;
+import dev.tidings.spi.store.ServiceRecords.Publication;
+import dev.tidings.spi.store.ServiceRecords.Queue;
+import dev.tidings.spi.store.ServiceRecords.SagaStep;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The queues, published types and saga steps of an application, without the types of Tidings itself. Immutable. */
+public final class ServiceDescription {
+
+    private final List<Queue> queues = new ArrayList<>();
+    private final List<SagaStep> steps = new ArrayList<>();
+    private final List<MessageType> declared = new ArrayList<>();
+
+    /**
+     * The types that an application names outside its subscriptions and sagas.
+     *
+     * @param registered may include types that it only reads, because Spring registers each type that it finds
+     * @param recurring those of its recurring messages
+     * @param projected those that its projections read
+     */
+    public record Types(
+            Collection<Class<?>> registered, Collection<Class<?>> recurring, Collection<Class<?>> projected) {}
+
+    /** @param subscriptions those of the sagas too */
+    public ServiceDescription(
+            Collection<? extends Subscription> subscriptions, Collection<Saga<?>> sagas, Types types) {
+        var sent = new HashSet<>(types.recurring());
+        var read = new HashSet<>(types.projected());
+        var sagaOfQueue = new HashMap<String, String>();
+        for (var saga : sagas) {
+            var outline = new SagaOutline(saga);
+            steps.addAll(outline.steps());
+            sent.addAll(outline.sent());
+            for (var queue : outline.queues()) sagaOfQueue.put(queue, outline.name());
+        }
+        for (var each : subscriptions) {
+            var subscription = QueueSubscription.from(each);
+            queues.add(queue(subscription, sagaOfQueue.get(subscription.queue())));
+            sent.addAll(subscription.answers());
+            read.addAll(subscription.handled());
+        }
+        declared.addAll(typesOf(sent));
+        var readNames = new HashSet<String>();
+        for (var type : typesOf(read)) readNames.add(type.name());
+        // A registered reply that no handler returns is the answer to a request of this application.
+        for (var type : typesOf(types.registered()))
+            if (type.kind() != MessageType.Kind.REPLY && !readNames.contains(type.name())) declared.add(type);
+    }
+
+    private static Queue queue(QueueSubscription subscription, @Nullable String saga) {
+        var bindings = new ArrayList<Binding>();
+        for (var type : typesOf(subscription.handled()))
+            bindings.add(new Binding(type.name(), type.exchange(), type.isBound() ? type.routingKey() : ""));
+        for (var each : subscription.patterns()) bindings.add(new Binding("", each.exchange(), each.pattern()));
+        return new Queue(subscription.queue(), saga, !subscription.isBroadcast(), List.copyOf(bindings));
+    }
+
+    /** Reads each class alone, because two queues may read one type as different records. */
+    private static List<MessageType> typesOf(Collection<Class<?>> classes) {
+        return classes.stream()
+                .flatMap(each -> MessageTypes.of(each).all().stream())
+                .filter(type -> !isOfTidings(type))
+                .sorted(comparing(MessageType::name))
+                .toList();
+    }
+
+    private static boolean isOfTidings(MessageType type) {
+        return type.name().startsWith("tidings.") && type.dataClass().getName().startsWith("dev.tidings.internal.");
+    }
+
+    List<Queue> queues() {
+        return List.copyOf(queues);
+    }
+
+    List<SagaStep> steps() {
+        return List.copyOf(steps);
+    }
+
+    /** Returns the declared types and the observed ones, each once. */
+    List<Publication> publications(Set<MessageType> observed) {
+        var byName = new TreeMap<String, Publication>();
+        for (var type : declared) byName.put(type.name(), new Publication(type, false));
+        for (var type : observed) if (!isOfTidings(type)) byName.put(type.name(), new Publication(type, true));
+        return List.copyOf(byName.values());
+    }
+}
