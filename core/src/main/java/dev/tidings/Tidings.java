@@ -7,40 +7,20 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.Projection;
-import dev.tidings.internal.background.AllSteps;
-import dev.tidings.internal.background.KeepAlive;
-import dev.tidings.internal.consumer.Consumers;
-import dev.tidings.internal.consumer.ContractAnnouncer;
+import dev.tidings.internal.assembly.Assembly;
+import dev.tidings.internal.assembly.Blueprint;
+import dev.tidings.internal.assembly.Lifecycle;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
-import dev.tidings.internal.eventstore.EventEngine;
-import dev.tidings.internal.monitoring.AgeBudgets;
-import dev.tidings.internal.monitoring.HandlerWatch;
-import dev.tidings.internal.monitoring.HistoryRecorder;
-import dev.tidings.internal.monitoring.Listeners;
-import dev.tidings.internal.monitoring.ObservedBroker;
-import dev.tidings.internal.monitoring.Sampler;
-import dev.tidings.internal.outbox.Relay;
-import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.JoinedConnection;
-import dev.tidings.internal.publish.Messaging;
-import dev.tidings.internal.publish.PublishStrategy;
-import dev.tidings.internal.publish.Requests;
-import dev.tidings.internal.publish.UnitOfWork;
-import dev.tidings.internal.recurring.RecurringEngine;
-import dev.tidings.internal.retention.Horizon;
-import dev.tidings.internal.retention.RetentionKeeper;
-import dev.tidings.internal.saga.SagaEngine;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
-import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PendingBatch;
-import dev.tidings.spi.Topology;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.TidingsListener;
@@ -55,15 +35,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The messaging of an application: it connects to the broker and the database, publishes messages, and runs
@@ -74,111 +47,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Tidings implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(Tidings.class);
+    private final Assembly parts;
+    private final Lifecycle lifecycle;
 
-    /** Enough for the confirms of the last batch. */
-    private static final Duration RELAY_CLOSES_WITHIN = Duration.ofSeconds(6);
-
-    private final Environment environment;
-    private final Broker broker;
-    private final KeyedFormat format;
-    private final Messaging messaging;
-    private final @Nullable Store store;
-    private final @Nullable Relay relay;
-    private final PublishStrategy strategy;
-    private final UnitOfWork unitOfWork;
-    private final Requests requests;
-    private final @Nullable SagaEngine sagaEngine;
-    private final Consumers consumers;
-    private final @Nullable HistoryRecorder history;
-    private final @Nullable ContractAnnouncer announcer;
-    private final @Nullable EventEngine eventEngine;
-    private final @Nullable AgeBudgets ageBudgets;
-    private final HandlerWatch watch;
-    private final RetentionKeeper retention;
-    private final RecurringEngine recurring;
-    private final Sampler sampler;
-    private final KeepAlive keepAlive = new KeepAlive();
-    private final boolean hasProjections;
-    private final boolean keepsProcessAlive;
-    private final Topology topology;
-    private final Duration startTimeout;
-    private final Duration drainTimeout;
-    private final boolean failFast;
-    private final ReentrantLock lifecycle = new ReentrantLock(); // not synchronized, because a caller may wait long
-    private boolean started; // guarded by lifecycle
-    private boolean stoppedConsuming; // guarded by lifecycle
-    private boolean closed; // guarded by lifecycle
-
-    private Tidings(Builder builder, Broker broker, MessageFormat plain, URI source) {
-        this.environment = builder.environment;
-        this.history = builder.history(plain, environment);
-        this.ageBudgets = builder.hasAgeBudget() ? new AgeBudgets() : null;
-        var listeners = Listeners.of(builder.allListeners(history, ageBudgets));
-        this.broker = ObservedBroker.of(broker, listeners, builder.environment);
-        this.startTimeout = builder.startTimeout;
-        this.drainTimeout = builder.drainTimeout;
-        this.failFast = builder.failFast;
-        var types = builder.allTypes();
-        builder.requireTypesFit(plain, types);
-        var store = builder.store;
-        this.store = store;
-        this.format = KeyedFormat.of(plain, store == null ? null : store.personalKeys(), builder.masterKeys, types);
-        var interception = builder.interception.with(builder.tracing, builder.chosenTransactions());
-        this.messaging = Messaging.of(source, this.broker, format, types, builder.tracing, interception, environment);
-        this.relay = store == null
-                ? null
-                : Relay.of(
-                        store.outbox(),
-                        store.outboxView(),
-                        this.broker,
-                        instanceName(source, environment.random()),
-                        builder.relay,
-                        environment);
-        this.strategy = relay == null ? messaging.confirmed() : relay.publishStrategy();
-        this.unitOfWork = messaging.unitOfWork(builder.chosenTransactions(), strategy);
-        this.requests = messaging.requests(this.broker, format, builder.chosenTransactions(), environment);
-        this.watch = new HandlerWatch(environment);
-        this.retention = new RetentionKeeper(store, builder.retention, environment);
-        this.recurring = new RecurringEngine(
-                builder.recurring, store, new RecurringEngine.Parts(source, unitOfWork, watch, environment));
-        this.sagaEngine = builder.sagas.isEmpty() ? null : sagaEngine(builder, source);
-        var parts = new Consumers.Parts(
-                this.broker,
-                format,
-                unitOfWork,
-                store == null ? null : store.inbox(),
-                store == null ? null : store.unhandled(),
-                store == null ? null : new Horizon(store, environment).guard(store.answers()),
-                store == null ? null : store.pauses(),
-                builder.limits,
-                listeners,
-                watch,
-                builder.tracing,
-                environment);
-        var subscriptions = new ArrayList<Subscription>(builder.subscriptions.values());
-        if (sagaEngine != null) subscriptions.addAll(sagaEngine.subscriptions());
-        this.consumers = Consumers.of(subscriptions, parts, builder.inboxRetention);
-        this.eventEngine =
-                builder.eventEngine(new EventEngine.Parts(source, types, format, unitOfWork, watch, environment));
-        this.hasProjections = !builder.projections.isEmpty();
-        // A simulated process has no JVM of its own.
-        this.keepsProcessAlive = environment.equals(Environment.system())
-                && (!subscriptions.isEmpty() || hasProjections || !recurring.isEmpty());
-        this.announcer = builder.announcer(subscriptions, plain, source);
-        this.topology = consumers.topology().and(exchangesOf(types));
-        var sources = new Sampler.Sources(
-                this.broker, store, consumers::states, watch, relay == null ? () -> null : relay::lanes);
-        this.sampler = new Sampler(listeners, sources, environment);
-    }
-
-    private SagaEngine sagaEngine(Builder builder, URI source) {
-        var kept = storeOf("Sagas");
-        var horizon = new Horizon(kept, environment);
-        return SagaEngine.of(
-                builder.sagas,
-                new SagaEngine.Parts(
-                        kept.sagaStore(), kept.answers(), horizon, format, unitOfWork, source, watch, environment));
+    private Tidings(Blueprint blueprint) {
+        this.parts = new Assembly(blueprint);
+        this.lifecycle = parts.lifecycle();
     }
 
     /** Returns a builder. It needs at least a source, a broker and a format. */
@@ -201,59 +75,17 @@ public final class Tidings implements AutoCloseable {
      * @throws BrokerRefusalException if the broker refuses the user, an exchange or a queue, and Tidings fails fast
      */
     public void start() {
-        lifecycle.lock();
-        try {
-            if (started || closed) return;
-            started = true;
-            verifyStore();
-            broker.start();
-            awaitTopology();
-            if (relay != null) relay.start();
-            if (sagaEngine != null) sagaEngine.start();
-            consumers.start();
-            if (!consumers.states().isEmpty() || hasProjections || !recurring.isEmpty()) watch.start();
-            sampler.start();
-            retention.start();
-            recurring.start();
-            if (history != null) history.start();
-            if (announcer != null) announcer.start();
-            if (eventEngine != null) eventEngine.start();
-            if (keepsProcessAlive) keepAlive.start();
-        } catch (RuntimeException | Error e) {
-            closeBecauseOf(e);
-            throw e;
-        } finally {
-            lifecycle.unlock();
-        }
-    }
-
-    private void verifyStore() {
-        if (store == null) return;
-        try {
-            store.verify();
-            format.verify();
-        } catch (UnavailableException e) {
-            log.warn("database not available yet, starting without it: {}", e.getMessage());
-        }
-    }
-
-    /** Leaves nothing half started. The caller gets the first failure. */
-    private void closeBecauseOf(Throwable failure) {
-        try {
-            close();
-        } catch (RuntimeException | Error e) {
-            failure.addSuppressed(e);
-        }
+        lifecycle.start();
     }
 
     /** Returns a publisher that sends straight to the broker, without a transaction, and waits for the confirm. */
     public Publisher publisher() {
-        return messaging.publisher();
+        return parts.messaging().publisher();
     }
 
     /** Returns a requester, which sends a command and waits for its reply. It works from the start to the close. */
     public Requester requester() {
-        return requests;
+        return parts.requests();
     }
 
     /**
@@ -263,7 +95,7 @@ public final class Tidings implements AutoCloseable {
      * @param connection gives the transaction's connection
      */
     public PendingBatch hold(Supplier<Connection> connection) {
-        return messaging.hold(strategy, connection);
+        return parts.hold(connection);
     }
 
     /**
@@ -276,7 +108,7 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public Transaction join(Connection connection) {
-        if (relay == null)
+        if (!parts.hasStore())
             throw new ConfigurationException(
                     "Joining a connection needs an outbox. Give the builder a store: Tidings.builder().store(…).");
         var joined = hold(new JoinedConnection(connection));
@@ -302,7 +134,7 @@ public final class Tidings implements AutoCloseable {
     /** Runs work as {@link #inTransaction} does, and returns its result. */
     public <R extends @Nullable Object> R callInTransaction(Computation<R> work) {
         try {
-            return unitOfWork.call(null, work::run);
+            return parts.unitOfWork().call(null, work::run);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
@@ -316,8 +148,7 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public EventStore events() {
-        if (eventEngine == null) throw needsStore("The event store");
-        return eventEngine.events();
+        return parts.events();
     }
 
     /**
@@ -326,7 +157,7 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public DeadLetters deadLetters() {
-        return RecordedDeadLetters.encrypting(storeOf("Dead letters").deadLetters(), format);
+        return RecordedDeadLetters.encrypting(parts.storeFor("Dead letters").deadLetters(), parts.format());
     }
 
     /**
@@ -335,7 +166,7 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public Retries retries() {
-        return storeOf("Retries").retries();
+        return parts.storeFor("Retries").retries();
     }
 
     /**
@@ -344,7 +175,7 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public Pauses pauses() {
-        return storeOf("Pauses").pauses();
+        return parts.storeFor("Pauses").pauses();
     }
 
     /**
@@ -353,22 +184,12 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public Sagas sagas() {
-        return storeOf("Sagas").sagas();
-    }
-
-    private static ConfigurationException needsStore(String what) {
-        return new ConfigurationException(what + " needs a store. Add one: Tidings.builder().store(…).");
-    }
-
-    private Store storeOf(String what) {
-        if (store == null)
-            throw new ConfigurationException(what + " need a store. Add one: Tidings.builder().store(…).");
-        return requireNonNull(store);
+        return parts.storeFor("Sagas").sagas();
     }
 
     /** Returns the state of each subscription's circuit breaker, by queue. */
     public Map<String, CircuitBreaker.State> circuitBreakers() {
-        return consumers.circuitBreakers();
+        return parts.consumers().circuitBreakers();
     }
 
     /**
@@ -376,7 +197,7 @@ public final class Tidings implements AutoCloseable {
      * {@linkplain Subscription#ageBudget age budget}.
      */
     public Map<String, Duration> lateMessages() {
-        return ageBudgets == null ? Map.of() : ageBudgets.lateMessages();
+        return parts.ageBudgets().lateMessages();
     }
 
     /**
@@ -385,22 +206,22 @@ public final class Tidings implements AutoCloseable {
      * their threads are.
      */
     public Map<String, Integer> stuckHandlers() {
-        return watch.stuck();
+        return parts.watch().stuck();
     }
 
     /** Returns the reason for each {@link Recurring} message whose tick fails on this instance, by name. */
     public Map<String, String> failingTicks() {
-        return recurring.failures();
+        return parts.recurring().failures();
     }
 
     /** Returns the state of the connection to the broker. */
     public BrokerStatus status() {
-        return broker.status();
+        return parts.broker().status();
     }
 
     /** Returns the faults that the broker reports and a person must correct. Empty if there are none. */
     public List<BrokerCondition> conditions() {
-        return broker.conditions();
+        return parts.broker().conditions();
     }
 
     /**
@@ -408,77 +229,13 @@ public final class Tidings implements AutoCloseable {
      * the drain timeout. Publishing works until {@link #close()}. May be called repeatedly, and before {@link #start()}.
      */
     public void stopConsuming() {
-        lifecycle.lock();
-        try {
-            if (stoppedConsuming) return;
-            stoppedConsuming = true;
-            long deadline = environment.nanoTime() + drainTimeout.toNanos();
-            var steps = new ArrayList<Runnable>();
-            steps.add(recurring::stop);
-            if (sagaEngine != null) steps.add(sagaEngine::stop);
-            if (eventEngine != null) steps.add(eventEngine::stop);
-            steps.add(() -> consumers.close(drainTimeout));
-            if (eventEngine != null) steps.add(() -> eventEngine.close(until(deadline)));
-            if (sagaEngine != null) steps.add(() -> sagaEngine.awaitEnd(until(deadline)));
-            steps.add(() -> recurring.awaitEnd(() -> until(deadline)));
-            steps.add(keepAlive::stop);
-            AllSteps.run(steps);
-        } finally {
-            lifecycle.unlock();
-        }
+        lifecycle.stopConsuming();
     }
 
     /** Stops the subscriptions as {@link #stopConsuming()} does, then the relay and the connection to the broker. */
     @Override
     public void close() {
-        lifecycle.lock();
-        try {
-            if (closed) return;
-            closed = true;
-            var steps =
-                    new ArrayList<Runnable>(List.of(sampler::stop, retention::stop, this::stopConsuming, watch::stop));
-            if (announcer != null) steps.add(announcer::close);
-            if (relay != null) steps.add(() -> relay.close(RELAY_CLOSES_WITHIN));
-            steps.add(requests::close);
-            steps.add(broker::close);
-            if (history != null) steps.add(history::close);
-            AllSteps.run(steps);
-        } finally {
-            lifecycle.unlock();
-        }
-    }
-
-    private Duration until(long deadline) {
-        return Duration.ofNanos(Math.max(0, deadline - environment.nanoTime()));
-    }
-
-    /** Returns a name that no other instance has or had. */
-    private static String instanceName(URI source, RandomGenerator random) {
-        return source + "/" + ProcessHandle.current().pid() + "/" + new UUID(random.nextLong(), random.nextLong());
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // the first future has the result
-    private void awaitTopology() {
-        var declared = broker.declare(topology).toCompletableFuture();
-        var settled = new CountDownLatch(1);
-        declared.whenComplete((done, failure) -> settled.countDown());
-        try {
-            if (environment.await(settled, startTimeout)) declared.get();
-            else log.warn("broker not available yet, starting without it: {}", broker.status());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof BrokerRefusalException && !failFast)
-                log.warn("starting without the parts that the broker refuses (logged above); trying them again");
-            else if (e.getCause() instanceof RuntimeException failure) throw failure;
-            else throw new IllegalStateException(e.getCause());
-        }
-    }
-
-    private static Topology exchangesOf(MessageTypes types) {
-        var topology = Topology.empty();
-        for (var type : types.all()) if (type.isBound()) topology = topology.exchange(type.exchange());
-        return topology;
+        lifecycle.close();
     }
 
     /** Work for {@link #inTransaction}. */
@@ -659,12 +416,6 @@ public final class Tidings implements AutoCloseable {
             return this;
         }
 
-        private @Nullable HistoryRecorder history(MessageFormat format, Environment environment) {
-            if (!recordHistory) return null;
-            if (store == null) throw needsStore("recordHistory");
-            return new HistoryRecorder(store.history(), format, environment);
-        }
-
         /**
          * Stores every minute which data the subscriptions accept. {@code ./tidings contracts can-publish} then tells
          * publishers which subscribers a change breaks. Needs a store.
@@ -680,31 +431,6 @@ public final class Tidings implements AutoCloseable {
         public Builder project(Projection projection) {
             projections.add(projection);
             return this;
-        }
-
-        private @Nullable EventEngine eventEngine(EventEngine.Parts parts) {
-            if (store != null) return EventEngine.of(store, projections, parts);
-            if (!projections.isEmpty()) throw needsStore("A projection");
-            return null;
-        }
-
-        private @Nullable ContractAnnouncer announcer(
-                List<Subscription> subscriptions, MessageFormat format, URI source) {
-            if (contracts == null) return null;
-            if (store == null) throw needsStore("announceContracts");
-            return new ContractAnnouncer(store.announcements(), source, subscriptions, contracts, format, environment);
-        }
-
-        private boolean hasAgeBudget() {
-            return subscriptions.values().stream().anyMatch(subscription -> subscription.ageBudget() != null);
-        }
-
-        private List<TidingsListener> allListeners(@Nullable HistoryRecorder history, @Nullable AgeBudgets ageBudgets) {
-            var all = new ArrayList<>(listeners);
-            if (!tracing.equals(MessageTracing.NONE)) all.add(tracing);
-            if (history != null) all.add(history);
-            if (ageBudgets != null) all.add(ageBudgets);
-            return all;
         }
 
         /** Sets how the relay publishes the outbox. Default: {@link RelaySettings#DEFAULT}. */
@@ -794,33 +520,14 @@ public final class Tidings implements AutoCloseable {
          * @throws ConfigurationException if a part is missing or does not fit the others; the text says which
          */
         public Tidings build() {
-            return new Tidings(
-                    this, required("broker", broker), required("format", format), required("source", source));
-        }
-
-        private Transactions chosenTransactions() {
-            if (transactions != null) return transactions;
-            return store == null ? Transactions.none() : store.transactions();
-        }
-
-        private MessageTypes allTypes() {
-            var all = new ArrayList<Class<?>>(types);
-            for (var subscription : subscriptions.values()) {
-                all.addAll(subscription.handled());
-                all.addAll(subscription.answers());
-            }
-            all.addAll(SagaEngine.published(sagas));
-            for (var each : recurring) all.add(each.type());
-            for (var projection : projections) all.addAll(projection.handlers().keySet());
-            return MessageTypes.of(all);
-        }
-
-        /** Subscriptions check their own types. */
-        private void requireTypesFit(MessageFormat format, MessageTypes all) {
-            format.requireWritable(all);
-            for (var projection : projections)
-                format.requireReadable(MessageTypes.of(projection.handlers().keySet()));
-            SagaEngine.states(sagas).forEach(format::requireStorable);
+            var ports = new Blueprint.Ports(
+                    required("broker", broker), required("format", format), store, transactions, environment);
+            var application = new Blueprint.Application(
+                    required("source", source), types, subscriptions.values(), sagas, projections, recurring);
+            var observers = new Blueprint.Observers(listeners, tracing, interception, recordHistory, contracts);
+            var settings = new Blueprint.Settings(
+                    relay, inboxRetention, retention, limits, masterKeys, startTimeout, drainTimeout, failFast);
+            return new Tidings(new Blueprint(ports, application, observers, settings));
         }
 
         private static <T> T required(String name, @Nullable T value) {
