@@ -1,5 +1,6 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.operations.text.Tool;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,8 @@ final class SharedQueues implements Check {
                 "is consumed by more than one application: " + who,
                 "Each message reaches only one of them. If that one does not know the type, the message becomes a dead"
                         + " letter after an hour. Give each application its own queue. If one no longer consumes this"
-                        + " queue, delete its row from the table inbox_consumer.");
+                        + " queue, delete its row from the table inbox_consumer, and run " + Tool.COMMAND
+                        + " contracts retire "
+                        + queue + " --schema with its schema.");
     }
 }
