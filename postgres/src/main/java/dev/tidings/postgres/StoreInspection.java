@@ -59,6 +59,7 @@ public final class StoreInspection {
             "event_tag",
             "event_state",
             "personal_key",
+            "instance_trouble",
             "recurrence",
             "service_queue",
             "service_binding",

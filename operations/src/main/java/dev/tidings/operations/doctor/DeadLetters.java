@@ -1,5 +1,6 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.doctor.QueueProbe.Answer;
 import java.io.IOException;
 import java.util.List;
@@ -7,8 +8,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Check that the dead letter queue of a queue is empty. */
 final class DeadLetters implements Check {
-
-    private static final String CODE = "dead-letters";
 
     private final QueueProbe probe;
     private final WatchedQueue queue;
@@ -26,8 +25,9 @@ final class DeadLetters implements Check {
     @Override
     public List<Finding> look() throws IOException, TimeoutException {
         if (!(probe.ask(queue.deadLetters()) instanceof Answer.There there) || there.ready() == 0) return List.of();
-        return List.of(Finding.warning(
-                CODE,
+        return List.of(Finding.of(
+                TroubleKind.BROKER_DEAD_LETTERS,
+                queue.name(),
                 about(),
                 "has dead letters: " + there.ready(),
                 "Their headers say why. Fix the cause, then move them back to " + queue.name() + " or delete them."));

@@ -1,7 +1,8 @@
 package dev.tidings.operations.doctor;
 
 import com.rabbitmq.client.Connection;
-import dev.tidings.Pauses;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.access.BrokerAccess;
 import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.EnvironmentVariables;
@@ -12,10 +13,9 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +25,16 @@ public final class Doctor {
 
     private static final int CLOSE_MILLIS = 2_000;
 
+    /** The console asks every few seconds, so its counts stop early. */
+    private static final int CONSOLE_COUNTS = 10_000;
+
+    private static final int COMMAND_COUNTS = 1_000_000;
+
     private final EnvironmentVariables environment;
     private final Request request;
     private final InstantSource clock;
     private final Examination examination = new Examination();
-    private final Map<String, WatchedQueue> queues = new LinkedHashMap<>();
-    private final Set<String> paused = new HashSet<>();
-    private final SharedQueues sharedQueues = new SharedQueues();
+    private final DatabaseChecks databaseChecks;
 
     /**
      * The options of the operator.
@@ -61,7 +64,27 @@ public final class Doctor {
         this.environment = environment;
         this.request = request;
         this.clock = clock;
-        for (var queue : request.queues()) queues.put(queue, new WatchedQueue(queue, true));
+        this.databaseChecks = new DatabaseChecks(examination, request.maxAge(), COMMAND_COUNTS);
+    }
+
+    /** Checks one database and its services, at a cost that does not grow with their tables. */
+    public static Checkup examine(DataSource database, List<Service> services) {
+        var examination = new Examination();
+        var checks = new DatabaseChecks(examination, TroubleKind.LATE_AFTER, CONSOLE_COUNTS);
+        var there = examination.ask("database", () -> StoreInspection.schemas(database), List.<String>of());
+        if (examination.findings().isEmpty()) {
+            checks.lookAtServer(database, InstantSource.system());
+            checks.lookAt(services, there);
+        }
+        return new Checkup(examination.findings(), checks.queues(List.of()));
+    }
+
+    /** Checks the broker and these queues. It only asks for the queues, and does not compare their arguments. */
+    public static List<Finding> examine(Connection broker, Collection<WatchedQueue> queues) {
+        var examination = new Examination();
+        examination.run(new BrokerVersion(broker));
+        lookAt(queues, new QueueProbe(broker, false), Set.of(), examination);
+        return examination.findings();
     }
 
     /** Runs the checks. Call it only once. */
@@ -85,11 +108,12 @@ public final class Doctor {
     }
 
     private void lookAt(DataSource database) {
-        examination.run(List.of(
-                new DatabaseVersion(database), new DatabaseDurability(database), new DatabaseClock(database, clock)));
+        databaseChecks.lookAtServer(database, clock);
         var there = examination.ask("database", () -> StoreInspection.schemas(database), List.<String>of());
-        for (var schema : schemas(there)) lookAt(StoreInspection.of(database, schema), there);
-        examination.run(sharedQueues);
+        var services = schemas(there).stream()
+                .map(schema -> new Service(schema, database, schema))
+                .toList();
+        databaseChecks.lookAt(services, there);
     }
 
     /**
@@ -101,31 +125,9 @@ public final class Doctor {
         return there.isEmpty() ? List.of(PostgresStore.DEFAULT_SCHEMA) : there;
     }
 
-    private void lookAt(StoreInspection store, List<String> there) {
-        if (!examination.run(new SchemaTables(store, there)).isEmpty()) return;
-        var outbox = new OutboxReading(store.outbox());
-        examination.run(List.of(
-                new OutboxAge(store, outbox, request.maxAge()),
-                new HeldRows(store, outbox),
-                new LaneOwners(store, outbox),
-                new InboxPartitions(store),
-                new UnhandledMessages(store),
-                new StuckSagas(store),
-                new OverdueWork(store)));
-        for (var queue : examination.ask("inbox of " + store.schema(), store::consumers, Set.<String>of())) {
-            queues.putIfAbsent(queue, new WatchedQueue(queue, false));
-            sharedQueues.consumed(queue, store.schema());
-        }
-        for (var pause :
-                examination.ask("pauses of " + store.schema(), store.pauses()::list, List.<Pauses.Pause>of())) {
-            paused.add(pause.queue());
-            examination.run(new PausedQueue(pause, store.schema()));
-        }
-    }
-
     private void lookAtServices(Part database) {
         if (request.services().isEmpty() && database instanceof Part.Seen) examination.run(new UnaskedServices());
-        for (var service : request.services()) examination.run(new ServiceHealth(service));
+        for (var service : request.services()) examination.runInsteadOfNotes(new ServiceHealth(service));
     }
 
     private Part broker(@Nullable String uri) {
@@ -134,8 +136,10 @@ public final class Doctor {
             var access = BrokerAccess.of(uri);
             var connection = access.connect();
             try {
-                lookAt(connection);
-                lookAtManagement(access);
+                var queues = databaseChecks.queues(request.queues());
+                examination.run(new BrokerVersion(connection));
+                lookAt(queues, new QueueProbe(connection, true), request.existingQueues(), examination);
+                lookAtManagement(access, queues);
             } finally {
                 connection.abort(CLOSE_MILLIS);
             }
@@ -145,23 +149,24 @@ public final class Doctor {
         }
     }
 
-    private void lookAtManagement(BrokerAccess access) {
+    private void lookAtManagement(BrokerAccess access, List<WatchedQueue> queues) {
         var address = request.management();
         var management = address == null ? null : new ManagementPlugin(address, access);
-        if (management != null) examination.run(new QueueApplications(management, queues.keySet()));
-        var known = new LinkedHashMap<>(queues);
-        for (var queue : paused) known.putIfAbsent(queue, new WatchedQueue(queue, false));
+        var known = new LinkedHashMap<String, WatchedQueue>();
+        for (var queue : queues) known.put(queue.name(), queue);
+        if (management != null) examination.run(new QueueApplications(management, known.keySet()));
+        for (var queue : databaseChecks.paused()) known.putIfAbsent(queue, new WatchedQueue(queue, false));
         boolean wholeVhost = request.schemas().isEmpty() && request.queues().isEmpty();
         examination.run(new QueuePolicies(management, known.values(), wholeVhost));
     }
 
-    private void lookAt(Connection connection) {
-        examination.run(new BrokerVersion(connection));
-        var probe = new QueueProbe(connection);
-        for (var queue : queues.values()) {
-            examination.run(new QueueTopology(probe, queue, request.existingQueues()));
-            if (!paused.contains(queue.name())) examination.run(new QueueConsumers(probe, queue));
-            examination.run(new DeadLetters(probe, queue));
+    private static void lookAt(
+            Collection<WatchedQueue> queues, QueueProbe probe, Set<String> existing, Examination examination) {
+        for (var queue : queues) {
+            var ofService = examination.of(queue.service());
+            ofService.run(new QueueTopology(probe, queue, existing));
+            if (!queue.isPaused()) ofService.run(new QueueConsumers(probe, queue));
+            ofService.run(new DeadLetters(probe, queue));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.tidings.operations.doctor;
 
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.TidingsException;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.BrokerReason;
 import dev.tidings.operations.access.DatabaseReason;
 import java.io.IOException;
@@ -14,7 +15,37 @@ import java.util.concurrent.TimeoutException;
 /** The findings of several checks. A check that fails does not stop the others. */
 final class Examination {
 
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<Finding> findings;
+    private final String service;
+
+    Examination() {
+        this(new ArrayList<>(), "");
+    }
+
+    private Examination(List<Finding> findings, String service) {
+        this.findings = findings;
+        this.service = service;
+    }
+
+    /** Returns a view that adds to the same findings, and marks them as those of this service. */
+    Examination of(String service) {
+        return new Examination(findings, service);
+    }
+
+    /** Adds the findings of a service's health. They replace what instances have noted about the same subjects. */
+    void runInsteadOfNotes(Check check) {
+        var found = look(check);
+        for (var told : found) {
+            var kind = told.kind();
+            if (kind != null
+                    && kind.source() == TroubleKind.Source.INSTANCE
+                    && !told.subject().isEmpty())
+                findings.removeIf(noted -> noted.kind() == kind
+                        && !noted.service().isEmpty()
+                        && noted.subject().equals(told.subject()));
+        }
+        findings.addAll(found);
+    }
 
     List<Finding> findings() {
         return List.copyOf(findings);
@@ -27,7 +58,7 @@ final class Examination {
     /** @return the findings of this check */
     List<Finding> run(Check check) {
         var found = look(check);
-        findings.addAll(found);
+        for (var each : found) findings.add(each.in(service));
         return found;
     }
 
@@ -36,10 +67,10 @@ final class Examination {
         try {
             return question.answer();
         } catch (SQLException e) {
-            findings.add(unable(about, e));
+            findings.add(unable(about, e).in(service));
             return otherwise;
         } catch (TidingsException e) {
-            findings.add(unable(about, e));
+            findings.add(unable(about, e).in(service));
             return otherwise;
         }
     }

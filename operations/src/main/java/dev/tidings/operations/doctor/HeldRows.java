@@ -1,40 +1,40 @@
 package dev.tidings.operations.doctor;
 
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.OutboxView.HeldBack;
+import java.sql.SQLException;
 import java.util.List;
 
 /** Check that no row of the outbox waits for a retry or for a person. */
 final class HeldRows implements Check {
 
-    private static final String HELD = "rows-held";
-    private static final String GIVEN_UP = "rows-given-up";
+    private final Tables tables;
 
-    private final StoreInspection store;
-    private final OutboxReading outbox;
-
-    HeldRows(StoreInspection store, OutboxReading outbox) {
-        this.store = store;
-        this.outbox = outbox;
+    HeldRows(Tables tables) {
+        this.tables = tables;
     }
 
     @Override
     public String about() {
-        return "outbox of " + store.schema();
+        return "outbox of " + tables.schema();
     }
 
     @Override
-    public List<Finding> look() {
-        return outbox.status().held().stream()
-                .map(rows -> rows.givenUp() ? givenUp(rows) : held(rows))
+    public List<Finding> look() throws SQLException {
+        var groups = tables.held();
+        long all = groups.stream().mapToLong(HeldBack::rows).sum();
+        return groups.stream()
+                .map(rows -> rows.givenUp() ? givenUp(rows, all) : held(rows, all))
                 .toList();
     }
 
-    private Finding held(HeldBack held) {
-        return Finding.warning(
-                HELD,
+    private Finding held(HeldBack held, long all) {
+        return Finding.of(
+                TroubleKind.ROWS_HELD,
+                held.type(),
                 about(),
-                "rows of " + held.type() + " held back: " + held.rows() + ", because: " + held.reason(),
+                "rows of " + held.type() + " held back: " + tables.count(held.rows(), all) + ", because: "
+                        + held.reason(),
                 held.reason().startsWith("behind")
                         ? "They follow earlier rows that are held. See the finding about those."
                         : cure(held.reason())
@@ -52,13 +52,15 @@ final class HeldRows implements Check {
         return "See the broker's policies and limits, and its log.";
     }
 
-    private Finding givenUp(HeldBack rows) {
-        var table = store.schema() + ".outbox";
+    private Finding givenUp(HeldBack rows, long all) {
+        var table = tables.schema() + ".outbox";
         var those = " where given_up_at is not null and type = '" + rows.type().replace("'", "''") + "'";
-        return Finding.warning(
-                GIVEN_UP,
+        return Finding.of(
+                TroubleKind.ROWS_GIVEN_UP,
+                rows.type(),
                 about(),
-                "rows of " + rows.type() + " that the relay does not try again: " + rows.rows() + ", " + rows.reason(),
+                "rows of " + rows.type() + " that the relay does not try again: " + tables.count(rows.rows(), all)
+                        + ", " + rows.reason(),
                 "No other rows wait for them. If nobody needs them, delete them: delete from "
                         + table
                         + those + "; otherwise, once their queue exists, send them again: update " + table

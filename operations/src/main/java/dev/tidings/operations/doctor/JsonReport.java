@@ -17,6 +17,10 @@ public final class JsonReport {
     }
 
     public String text() {
+        return JSON.writeValueAsString(json());
+    }
+
+    public ObjectNode json() {
         var root = JSON.createObjectNode();
         root.put("at", diagnosis.at().toString());
         root.put("outcome", outcome());
@@ -28,7 +32,7 @@ public final class JsonReport {
                     .put("remedy", finding.remedy());
         var notes = root.putArray("notes");
         for (var note : diagnosis.of(Finding.Severity.NOTE)) json(notes.addObject(), note);
-        return JSON.writeValueAsString(root);
+        return root;
     }
 
     private String outcome() {

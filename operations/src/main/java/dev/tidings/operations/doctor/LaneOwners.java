@@ -1,46 +1,52 @@
 package dev.tidings.operations.doctor;
 
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.internal.trouble.TroubleKind;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Check that every lane of the outbox has an owner. */
 final class LaneOwners implements Check {
 
-    private static final String CODE = "lanes-ownerless";
+    private static final String CODE = TroubleKind.LANES_OWNERLESS.code();
 
-    private final StoreInspection store;
-    private final OutboxReading outbox;
+    private static final String OWNERLESS =
+            "select lane from {schema}.outbox_lane where expires_at < clock_timestamp() order by lane";
 
-    LaneOwners(StoreInspection store, OutboxReading outbox) {
-        this.store = store;
-        this.outbox = outbox;
+    private final Tables tables;
+
+    LaneOwners(Tables tables) {
+        this.tables = tables;
     }
 
     @Override
     public String about() {
-        return "lanes of " + store.schema();
+        return "lanes of " + tables.schema();
     }
 
     @Override
-    public List<Finding> look() {
-        int relays = store.relays();
-        var status = outbox.status();
-        var lanes = status.ownerless();
+    public List<Finding> look() throws SQLException {
+        int relays = tables.store().relays();
+        var lanes = tables.service().query(OWNERLESS, row -> row.getInt(1));
         if (lanes.isEmpty())
             return List.of(Finding.note(CODE, about(), "each has an owner; instances that relay: " + relays));
         if (relays > 0)
-            return List.of(Finding.warning(
-                    CODE,
-                    about(),
-                    "without an owner: " + lanes.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                            + "; instances that relay: " + relays,
-                    "These instances take them within seconds. Check again. If it remains, see the services' logs."));
+            return List.of(ownerless(
+                            "without an owner: "
+                                    + lanes.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                                    + "; instances that relay: " + relays,
+                            "These instances take them within seconds. Check again. If it remains, see the services' logs.")
+                    .asWarning());
         var remedy = "Start a service of this schema. Its messages stay in the outbox until one runs.";
         var nobody = "no instance relays";
+        long pending = tables.outbox().pending();
         return List.of(
-                status.pending() > 0
-                        ? Finding.error(CODE, about(), nobody + "; waiting rows: " + status.pending(), remedy)
-                        : Finding.warning(CODE, about(), nobody + "; no waiting rows", remedy));
+                pending > 0
+                        ? ownerless(nobody + "; waiting rows: " + tables.count(pending), remedy)
+                        : ownerless(nobody + "; no waiting rows", remedy).asWarning());
+    }
+
+    private Finding ownerless(String what, String remedy) {
+        return Finding.of(TroubleKind.LANES_OWNERLESS, "", about(), what, remedy);
     }
 }

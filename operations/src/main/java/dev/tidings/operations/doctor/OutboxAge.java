@@ -1,41 +1,41 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Ages;
-import dev.tidings.postgres.StoreInspection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
 /** Check that messages leave the outbox soon. */
 final class OutboxAge implements Check {
 
-    private static final String CODE = "outbox-old";
+    private static final String CODE = TroubleKind.OUTBOX_OLD.code();
 
-    private final StoreInspection store;
-    private final OutboxReading outbox;
+    private final Tables tables;
     private final Duration maxAge;
 
-    OutboxAge(StoreInspection store, OutboxReading outbox, Duration maxAge) {
-        this.store = store;
-        this.outbox = outbox;
+    OutboxAge(Tables tables, Duration maxAge) {
+        this.tables = tables;
         this.maxAge = maxAge;
     }
 
     @Override
     public String about() {
-        return "outbox of " + store.schema();
+        return "outbox of " + tables.schema();
     }
 
     @Override
-    public List<Finding> look() {
-        var status = outbox.status();
-        var oldest = status.oldest();
+    public List<Finding> look() throws SQLException {
+        var outbox = tables.outbox();
+        var oldest = outbox.oldest();
         if (oldest == null) return List.of(Finding.note(CODE, about(), "is empty"));
-        var what = "rows: " + status.pending() + ", the oldest has waited for " + Ages.text(oldest);
+        var what = "rows: " + tables.count(outbox.pending()) + ", the oldest has waited for " + Ages.text(oldest);
         return List.of(
                 oldest.compareTo(maxAge) <= 0
                         ? Finding.note(CODE, about(), what)
-                        : Finding.error(
-                                CODE,
+                        : Finding.of(
+                                TroubleKind.OUTBOX_OLD,
+                                "",
                                 about(),
                                 what,
                                 "Check that a service of this schema runs, and that the broker accepts its messages."

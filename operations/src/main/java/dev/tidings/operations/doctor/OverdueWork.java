@@ -1,14 +1,14 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.doctor.Tables.Found;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.Tool;
-import dev.tidings.postgres.Standstill;
-import dev.tidings.postgres.Standstill.Blocked;
-import dev.tidings.postgres.Standstill.Failing;
-import dev.tidings.postgres.Standstill.Overdue;
-import dev.tidings.postgres.StoreInspection;
+import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -18,82 +18,121 @@ import java.util.stream.Collectors;
  */
 final class OverdueWork implements Check {
 
-    private final StoreInspection store;
+    private static final String FAILING = """
+        select id || ' (' || coalesce(failure, '') || ')'
+          from (select id, failure, failed_at from {schema}.saga where failures >= 3 and name = ? limit ?) s
+         order by failed_at desc limit 1""";
 
-    OverdueWork(StoreInspection store) {
-        this.store = store;
+    /** The horizon moves first, and the partitions before it are dropped afterwards. */
+    private static final String DAYS_LEFT = """
+        select d.day from (select to_date(substr(c.relname, 7), 'YYYYMMDD') as day
+                             from pg_inherits i join pg_class c on c.oid = i.inhrelid
+                            where i.inhparent = '{schema}.inbox'::regclass and c.relname ~ '^inbox_[0-9]{8}$') d
+         where d.day + 2 <= (select (forgotten_before at time zone 'UTC')::date from {schema}.inbox_horizon)
+         order by d.day""";
+
+    private final Tables tables;
+
+    OverdueWork(Tables tables) {
+        this.tables = tables;
     }
 
     @Override
     public String about() {
-        return "work of " + store.schema();
+        return "work of " + tables.schema();
     }
 
     @Override
-    public List<Finding> look() {
-        return judge(store.standstill());
-    }
-
-    private List<Finding> judge(Standstill standstill) {
+    public List<Finding> look() throws SQLException {
         var findings = new ArrayList<Finding>();
-        overdue(
-                findings,
-                standstill.sagas(),
-                "sagas-overdue",
-                "sagas of " + store.schema(),
-                "Start the service that defines them. If it runs, see its log for errors of these sagas.");
-        overdue(
-                findings,
-                standstill.scheduled(),
-                "schedule-overdue",
-                "schedule of " + store.schema(),
-                "Start a service of this schema. If one runs, see its log for errors of scheduled messages.");
-        for (var saga : standstill.failing()) findings.add(failing(saga));
-        for (var queue : standstill.blocked()) findings.add(blocked(queue));
-        if (!standstill.daysLeft().isEmpty()) findings.add(left(standstill.daysLeft()));
+        findings.addAll(overdue(
+                TroubleKind.SAGAS_OVERDUE,
+                "sagas of " + tables.schema(),
+                "Start the service that defines them. If it runs, see its log for errors of these sagas."));
+        findings.addAll(overdue(
+                TroubleKind.SCHEDULE_OVERDUE,
+                "schedule of " + tables.schema(),
+                "Start a service of this schema. If one runs, see its log for errors of scheduled messages."));
+        var failing = byName(TroubleKind.SAGAS_FAILING);
+        for (var saga : failing) findings.add(failing(saga, Tables.sum(failing)));
+        for (var queue : byName(TroubleKind.SUBJECTS_BLOCKED)) findings.add(blocked(queue));
+        for (var queue : byName(TroubleKind.SUBJECTS_LATE)) findings.add(late(queue));
+        for (var tick : byName(TroubleKind.TICK_OVERDUE)) findings.add(tick(tick));
+        var daysLeft = tables.service().query(DAYS_LEFT, row -> row.getObject(1, LocalDate.class));
+        if (!daysLeft.isEmpty()) findings.add(left(daysLeft));
         if (findings.isEmpty())
             findings.add(Finding.note("nothing-overdue", about(), "no saga or message is overdue, no subject blocked"));
         return findings;
     }
 
-    private static void overdue(List<Finding> findings, Overdue overdue, String code, String about, String remedy) {
-        var longest = overdue.longest();
-        if (longest == null) return;
-        findings.add(Finding.error(
-                code,
+    private List<Found> byName(TroubleKind kind) throws SQLException {
+        return tables.troubles(kind).stream()
+                .sorted(Comparator.comparing(Found::name))
+                .toList();
+    }
+
+    private List<Finding> overdue(TroubleKind kind, String about, String remedy) throws SQLException {
+        var found = tables.troubles(kind);
+        if (found.isEmpty()) return List.of();
+        var longest = Collections.max(found.stream().map(Found::age).toList());
+        return List.of(Finding.of(
+                kind,
+                found.size() == 1 ? found.getFirst().name() : "",
                 about,
-                "due for more than a minute, but not processed: " + overdue.count() + ", the oldest for "
-                        + Ages.text(longest),
+                "due for more than a minute, but not processed: " + tables.count(Tables.sum(found))
+                        + ", the oldest for " + Ages.text(longest),
                 remedy));
     }
 
-    private Finding failing(Failing saga) {
-        return Finding.error(
-                "sagas-failing",
-                "saga " + saga.saga(),
-                "cannot continue in spite of retries: " + saga.count() + "; the latest: " + saga.latest() + " ("
-                        + saga.why() + ")",
+    private Finding failing(Found saga, long all) throws SQLException {
+        var latest = tables.service().query(FAILING, row -> row.getString(1), saga.name(), tables.bound());
+        return Finding.of(
+                TroubleKind.SAGAS_FAILING,
+                saga.name(),
+                "saga " + saga.name(),
+                "cannot continue in spite of retries: " + tables.count(saga.count(), all)
+                        + (latest.isEmpty() ? "" : "; the latest: " + latest.getFirst()),
                 "Fix the reason: an error in a local step, or a state that needs a newer version of the service."
                         + " Tidings retries at least every eleven minutes. To retry one now, run"
-                        + " " + Tool.COMMAND + " saga retry ID --because TEXT --schema " + store.schema());
+                        + " " + Tool.COMMAND + " saga retry ID --because TEXT --schema " + tables.schema());
     }
 
-    private Finding blocked(Blocked queue) {
-        return Finding.error(
-                "subjects-blocked",
-                "queue " + queue.queue(),
+    private Finding blocked(Found queue) {
+        return Finding.of(
+                TroubleKind.SUBJECTS_BLOCKED,
+                queue.name(),
+                "queue " + queue.name(),
                 "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
-                        + queue.waiting(),
+                        + tables.count(queue.count()),
                 "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
-                        + " dlq list --schema "
-                        + store.schema() + " --queue "
-                        + queue.queue() + " lists them.");
+                        + " dlq list --schema " + tables.schema() + " --queue " + queue.name() + " lists them.");
+    }
+
+    private Finding late(Found queue) {
+        return Finding.of(
+                TroubleKind.SUBJECTS_LATE,
+                queue.name(),
+                "queue " + queue.name(),
+                "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
+                        + tables.count(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
+                "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema() + " --queue "
+                        + queue.name() + ". retries list shows the failures.");
+    }
+
+    private Finding tick(Found recurring) {
+        return Finding.of(
+                TroubleKind.TICK_OVERDUE,
+                recurring.name(),
+                "recurring " + recurring.name(),
+                "its tick has been due for " + Ages.text(recurring.age()),
+                "Start the service that publishes it. If it runs, see its log. If you have removed the recurring message,"
+                        + " delete its row from the table " + tables.schema() + ".recurrence.");
     }
 
     private Finding left(List<LocalDate> days) {
         return Finding.warning(
                 "inbox-days-left",
-                "inbox of " + store.schema(),
+                "inbox of " + tables.schema(),
                 "has expired days that are not deleted: "
                         + days.stream().map(LocalDate::toString).collect(Collectors.joining(", ")),
                 "Look for a lock on these partitions, such as a dump or a long transaction, and check that the"

@@ -1,5 +1,6 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.doctor.QueueProbe.Answer;
 import java.io.IOException;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 
 final class QueueConsumers implements Check {
 
-    private static final String CODE = "queue-unconsumed";
+    private static final String CODE = TroubleKind.QUEUE_UNCONSUMED.code();
 
     private final QueueProbe probe;
     private final WatchedQueue queue;
@@ -32,7 +33,11 @@ final class QueueConsumers implements Check {
                 + " It does not consume while its circuit breaker is open or its database is down.";
         return List.of(
                 there.ready() > 0
-                        ? Finding.error(CODE, about(), "no consumer; waiting messages: " + there.ready(), remedy)
-                        : Finding.warning(CODE, about(), "no consumer; the queue is empty", remedy));
+                        ? unconsumed("no consumer; waiting messages: " + there.ready(), remedy)
+                        : unconsumed("no consumer; the queue is empty", remedy).asWarning());
+    }
+
+    private Finding unconsumed(String what, String remedy) {
+        return Finding.of(TroubleKind.QUEUE_UNCONSUMED, queue.name(), about(), what, remedy);
     }
 }

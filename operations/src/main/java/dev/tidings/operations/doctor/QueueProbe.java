@@ -5,12 +5,13 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /**
  * Questions to the broker about queues. Each question has its own channel, because the broker closes the channel when
- * it refuses.
+ * it refuses. It asks for each queue once. Not thread-safe.
  */
 final class QueueProbe {
 
@@ -22,9 +23,13 @@ final class QueueProbe {
             Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000, "x-single-active-consumer", true);
 
     private final Connection connection;
+    private final boolean comparesArguments;
+    private final Map<String, Answer> answers = new HashMap<>();
 
-    QueueProbe(Connection connection) {
+    /** @param comparesArguments whether it may declare existing queues again; otherwise it only asks */
+    QueueProbe(Connection connection, boolean comparesArguments) {
         this.connection = connection;
+        this.comparesArguments = comparesArguments;
     }
 
     sealed interface Answer {
@@ -39,13 +44,18 @@ final class QueueProbe {
     }
 
     Answer ask(String queue) throws IOException, TimeoutException {
-        return onChannel(channel -> channel.queueDeclarePassive(queue));
+        var answer = answers.get(queue);
+        if (answer == null) {
+            answer = onChannel(channel -> channel.queueDeclarePassive(queue));
+            answers.put(queue, answer);
+        }
+        return answer;
     }
 
     /** Declares an existing queue again, to compare its arguments with those of Tidings. Never creates a queue. */
     Answer declareAgain(String queue) throws IOException, TimeoutException {
         var there = ask(queue);
-        if (!(there instanceof Answer.There)) return there;
+        if (!comparesArguments || !(there instanceof Answer.There)) return there;
         var answer = declare(queue, ARGUMENTS);
         var ifOrdered = answer instanceof Answer.Refused ? declare(queue, ARGUMENTS_IF_ORDERED) : answer;
         return ifOrdered instanceof Answer.There ? ifOrdered : answer;

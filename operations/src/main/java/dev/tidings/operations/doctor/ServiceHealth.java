@@ -1,5 +1,7 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.Trouble;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.HttpEndpoint;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /** Check of a service's health endpoint, in the format of Spring Boot Actuator. */
 final class ServiceHealth implements Check {
-
-    static final String OPEN = "circuit-breaker-open";
 
     private static final String UNHEALTHY = "service-unhealthy";
 
@@ -21,8 +22,13 @@ final class ServiceHealth implements Check {
     private static final String ATTENTION = "ATTENTION";
 
     /** Details with their own findings. */
-    private static final Set<String> EXPECTED =
-            Set.of("broker", "reason", "conditions", "circuitBreakers", "stuckHandlers", "failingTicks");
+    private static final Set<String> EXPECTED = Set.of(
+            "broker",
+            TroubleKind.BROKER_DISCONNECTED.healthKey(),
+            TroubleKind.BROKER_REFUSES.healthKey(),
+            TroubleKind.CIRCUIT_BREAKER_OPEN.healthKey(),
+            TroubleKind.HANDLERS_STUCK.healthKey(),
+            TroubleKind.TICK_FAILS.healthKey());
 
     private final HttpEndpoint address;
 
@@ -65,25 +71,29 @@ final class ServiceHealth implements Check {
                     "says " + health.path("status").asString() + " but shows no details of Tidings",
                     "Set management.endpoint.health.show-details=always in the service."));
         var findings = new ArrayList<Finding>();
-        for (var condition : details.path("conditions")) findings.add(refused(condition));
+        for (var condition : details.path(TroubleKind.BROKER_REFUSES.healthKey())) findings.add(refused(condition));
         findings.add(ofStatus(
                 tidings.path("status").asString(), details.path("reason").asString("")));
         details.properties().stream()
                 .filter(each -> !EXPECTED.contains(each.getKey()))
                 .forEach(each -> findings.add(attention(each.getKey(), each.getValue())));
-        details.path("stuckHandlers").properties().forEach(each -> findings.add(stuck(each.getKey(), each.getValue())));
-        details.path("failingTicks").properties().forEach(each -> findings.add(tick(each.getKey(), each.getValue())));
-        details.path("circuitBreakers").properties().forEach(each -> {
-            var state = each.getValue().asString();
-            if (!state.equals("CLOSED")) findings.add(withheld(each.getKey(), state));
-        });
+        for (var each : details.path(TroubleKind.HANDLERS_STUCK.healthKey()).properties())
+            findings.add(of(
+                    TroubleKind.HANDLERS_STUCK.at(each.getKey(), each.getValue().asLong(1), "")));
+        for (var each : details.path(TroubleKind.TICK_FAILS.healthKey()).properties())
+            findings.add(of(TroubleKind.TICK_FAILS.at(each.getKey(), 1, text(each.getValue()))));
+        for (var each :
+                details.path(TroubleKind.CIRCUIT_BREAKER_OPEN.healthKey()).properties())
+            if (!text(each.getValue()).equals("CLOSED"))
+                findings.add(of(TroubleKind.CIRCUIT_BREAKER_OPEN.at(each.getKey(), 1, text(each.getValue()))));
         return findings;
     }
 
     /** Reports something that the broker refuses to the service, while the rest of the service works. */
     private Finding refused(JsonNode condition) {
-        return Finding.error(
-                "broker-refuses",
+        return Finding.of(
+                TroubleKind.BROKER_REFUSES,
+                condition.path("about").asString(""),
                 about(),
                 condition.path("about").asString("") + ": "
                         + condition.path("reason").asString(""),
@@ -108,39 +118,23 @@ final class ServiceHealth implements Check {
                         .collect(Collectors.joining("; "))
                 : text(value);
         return Finding.warning(
-                "service-attention",
-                about(),
-                detail + ": " + told,
-                "Run the doctor with TIDINGS_DATABASE_URL of the service's database. It then says what to do.");
+                        "service-attention",
+                        about(),
+                        detail + ": " + told,
+                        "Run the doctor with TIDINGS_DATABASE_URL of the service's database. It then says what to do.")
+                .from(kindOf(detail), "");
     }
 
-    private Finding stuck(String queue, JsonNode count) {
-        return Finding.warning(
-                "handlers-stuck",
-                about(),
-                "handlers of " + queue + " that do not return: " + text(count),
-                "Search this instance's log for \"handler stuck\": the stack shows where each one waits. Remove the"
-                        + " cause, or restart the instance. A timeout on the subscription ends such attempts.");
+    private static @Nullable TroubleKind kindOf(String detail) {
+        for (var kind : TroubleKind.values()) if (kind.healthKey().equals(detail)) return kind;
+        return null;
     }
 
-    private Finding tick(String name, JsonNode reason) {
-        return Finding.warning(
-                "tick-fails",
-                about(),
-                "recurring message " + name + " is not published: " + text(reason),
-                "Remove the cause; this instance's log has the stack. After ten attempts, restart the instance before"
-                        + " the next tick is due.");
+    private Finding of(Trouble trouble) {
+        return InstanceFindings.of(trouble, about());
     }
 
     private static String text(JsonNode value) {
         return value.isString() ? value.asString() : value.toString();
-    }
-
-    private static Finding withheld(String queue, String state) {
-        return Finding.warning(
-                OPEN,
-                "queue " + queue,
-                "its circuit breaker is " + state + ", so its messages wait",
-                "Fix the service that its handlers call. The circuit breaker then closes by itself.");
     }
 }

@@ -1,0 +1,69 @@
+package dev.tidings.operations.doctor;
+
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.Service;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+
+/** The checks of one database and its services. Not thread-safe. */
+final class DatabaseChecks {
+
+    private final Examination examination;
+    private final Duration maxAge;
+    private final int bound;
+    private final Map<String, String> consumed = new LinkedHashMap<>();
+    private final SharedQueues sharedQueues = new SharedQueues();
+
+    /** @param bound counts stop here */
+    DatabaseChecks(Examination examination, Duration maxAge, int bound) {
+        this.examination = examination;
+        this.maxAge = maxAge;
+        this.bound = bound;
+    }
+
+    void lookAtServer(DataSource database, InstantSource clock) {
+        examination.run(List.of(
+                new DatabaseVersion(database), new DatabaseDurability(database), new DatabaseClock(database, clock)));
+    }
+
+    /** @param there the schemas of this database with the tables of Tidings */
+    void lookAt(List<Service> services, List<String> there) {
+        for (var service : services) lookAt(service, there, examination.of(service.name()));
+        examination.run(sharedQueues);
+    }
+
+    private void lookAt(Service service, List<String> there, Examination ofService) {
+        var store = service.store();
+        if (!ofService.run(new SchemaTables(store, there)).isEmpty()) return;
+        ofService.run(new SchemaChecks(new Tables(service, bound), maxAge).all());
+        for (var queue : ofService.ask("inbox of " + store.schema(), store::consumers, Set.<String>of())) {
+            consumed.putIfAbsent(queue, service.name());
+            sharedQueues.consumed(queue, store.schema());
+        }
+    }
+
+    Set<String> paused() {
+        return examination.findings().stream()
+                .filter(each -> each.kind() == TroubleKind.QUEUE_PAUSED)
+                .map(Finding::subject)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the queues that the operator has named, and then those that the services know. */
+    List<WatchedQueue> queues(List<String> given) {
+        var names = new LinkedHashSet<>(given);
+        names.addAll(consumed.keySet());
+        var paused = paused();
+        return names.stream()
+                .map(name -> new WatchedQueue(
+                        name, given.contains(name), consumed.getOrDefault(name, ""), paused.contains(name)))
+                .toList();
+    }
+}

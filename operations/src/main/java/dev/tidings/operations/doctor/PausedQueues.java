@@ -1,0 +1,28 @@
+package dev.tidings.operations.doctor;
+
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.text.Tool;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The report of pauses. A paused queue has no consumer, and that is not a fault of its service. */
+record PausedQueues(Tables tables) implements Check {
+
+    @Override
+    public String about() {
+        return "pauses of " + tables.schema();
+    }
+
+    @Override
+    public List<Finding> look() throws SQLException {
+        return tables.troubles(TroubleKind.QUEUE_PAUSED).stream()
+                .map(pause -> Finding.of(
+                        TroubleKind.QUEUE_PAUSED,
+                        pause.name(),
+                        "queue " + pause.name(),
+                        "is paused, so its messages wait: " + pause.why(),
+                        "When the reason is gone, run " + Tool.COMMAND + " subscriptions resume " + pause.name()
+                                + " --schema " + tables.schema()))
+                .toList();
+    }
+}
