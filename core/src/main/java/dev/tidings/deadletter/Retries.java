@@ -29,7 +29,7 @@ public interface Retries {
      * Makes waiting messages dead letters. A running attempt no longer takes effect. Leaves out messages that wait
      * behind others.
      *
-     * @param why the reason, for people who read the dead letters
+     * @param why the reason, for people who read the dead letters. Their detail has it before the text of the last failure
      * @return how many became dead letters
      */
     int cancel(UnhandledFilter filter, String why);

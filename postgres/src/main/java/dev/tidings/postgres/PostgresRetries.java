@@ -46,12 +46,13 @@ final class PostgresRetries implements Retries {
                                order by id limit {limit} for update skip locked))
         returning id""";
 
-    /** Skips locked rows, because they are about to take effect. */
+    /** Skips locked rows, because they are about to take effect. The text of the last failure stays in the detail. */
     private static final String CANCEL = """
         update {schema}.unhandled
            set state = 'DEAD', due_at = null, claim = claim + 1,
                first_failure = coalesce(first_failure, clock_timestamp()), last_failure = clock_timestamp(),
-               reason = 'cancelled', detail = ?, awaits_version_since = null
+               reason = 'cancelled', detail = ? || coalesce(' (after ' || reason || ': ' || detail || ')', ''),
+               awaits_version_since = null
          where id = any(array(select id from {schema}.unhandled where state = 'RETRY' and id > ? and {filter}
                                order by id limit {limit} for update skip locked))
         returning id""";

@@ -142,8 +142,9 @@ final class MemoryUnhandledRow {
     void cancelled(String why, Instant now) {
         token++;
         awaitsVersionSince = null;
-        failure =
-                new FailureRow("cancelled", why, failure == null ? null : failure.exception(), firstFailure(now), now);
+        var detail = failure == null ? why : why + " (after " + failure.reason() + ": " + failure.detail() + ")";
+        failure = new FailureRow(
+                "cancelled", detail, failure == null ? null : failure.exception(), firstFailure(now), now);
         dead();
     }
 

@@ -98,12 +98,23 @@ interface RetriesContract {
         assertThat(letter.failure().first())
                 .isEqualTo(Objects.requireNonNull(before.failure()).first());
         assertThat(letter.failure().reason()).isEqualTo("cancelled");
-        assertThat(letter.failure().detail()).isEqualTo("the shop is closed");
+        assertThat(letter.failure().detail()).startsWith("the shop is closed");
         assertThat(letter.failure().exception()).isEqualTo("java.lang.IllegalStateException");
         assertThat(retries().list(ALL, 0, 10))
                 .extracting(WaitingMessage::id)
                 .doesNotContain(one)
                 .hasSize(1);
+    }
+
+    @Test
+    default void a_cancelled_retry_keeps_the_text_of_its_failure() throws Exception {
+        var failed = failure(StoreSteps.LONG);
+        steps().store(message("one"), failed);
+
+        retries().cancel(ALL, "the shop is closed");
+
+        assertThat(steps().dead().getFirst().failure().detail())
+                .isEqualTo("the shop is closed (after " + failed.reason() + ": " + failed.detail() + ")");
     }
 
     @Test
@@ -126,6 +137,7 @@ interface RetriesContract {
 
         var failure = steps().dead().getFirst().failure();
         assertThat(failure.reason()).isEqualTo("cancelled");
+        assertThat(failure.detail()).isEqualTo("the shop is closed");
         assertThat(failure.first()).isBeforeOrEqualTo(failure.last());
     }
 
