@@ -52,9 +52,27 @@ class RetriesCommandTest {
         var cancelled = rows.run("retries", "cancel", "--all", "--because", "the mails are sent by hand");
 
         assertThat(cancelled.out()).isEqualTo("Dead letters now: 2." + System.lineSeparator());
-        assertThat(rows.run("dlq", "list").out()).contains("the mails are sent by hand");
+        assertThat(rows.run("dlq", "list").out())
+                .contains("the mails are sent by hand (after handler-failed: no room)");
         assertThat(rows.run("retries", "list", "--json").json().path("waiting").asInt())
                 .isZero();
+    }
+
+    @Test
+    void now_and_cancel_write_the_audit_trail(Parts parts) throws SQLException {
+        var rows = two(parts);
+
+        rows.run("retries", "now", "--type", "order.placed");
+        rows.run("retries", "now", "--type", "no.such.type");
+        rows.run("retries", "cancel", "--all", "--because", "sent by hand");
+
+        var audit = "select count(*) from " + rows.schema() + ".audit where who like '% (command line)'";
+        assertThat(parts.count(audit)).isEqualTo(2);
+        assertThat(
+                        parts.count(
+                                audit
+                                        + " and (what, about, why, count) in (('retries now', 'type order.placed', '', 1), ('retries cancel', 'all', 'sent by hand', 2))"))
+                .isEqualTo(2);
     }
 
     @Test

@@ -92,7 +92,16 @@ public final class Store {
 
     /** Returns an action of the user who runs this tool, for the audit trail. */
     public Action action(String what, String about, String why) {
-        return new Action(System.getProperty("user.name") + " (command line)", what, about, why);
+        try {
+            return new Action(who(), what, about, why);
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the user who runs this tool, as the audit trail names them. */
+    public String who() {
+        return System.getProperty("user.name") + " (command line)";
     }
 
     /** Runs the work on the chosen or only schema, and returns the exit code. */

@@ -1,5 +1,6 @@
 package dev.tidings.cli.text;
 
+import dev.tidings.operations.text.ControlCharacters;
 import org.jspecify.annotations.Nullable;
 
 /** Text from outside, made safe for a terminal. */
@@ -9,7 +10,7 @@ public final class Printable {
 
     /** Replaces control characters, including line ends. */
     public static String of(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        return ControlCharacters.replaced(text);
     }
 
     public static String orDash(@Nullable String text) {

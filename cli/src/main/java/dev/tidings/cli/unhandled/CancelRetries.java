@@ -4,7 +4,9 @@ import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.failed.RetryActions;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,11 +45,16 @@ final class CancelRetries implements Callable<Integer> {
     public Integer call() {
         var filter = chosen.filter(store, all);
         if (because.isBlank()) throw store.wrong("--because needs a reason.");
-        return store.with(inspected -> cancel(inspected, filter));
+        return store.withService(service -> cancel(service, filter));
     }
 
-    private int cancel(StoreInspection inspected, UnhandledFilter filter) {
-        int count = inspected.retries().cancel(filter, because);
+    private int cancel(Service service, UnhandledFilter filter) throws SQLException {
+        long count;
+        try {
+            count = new RetryActions(service, store.who()).cancel(filter, because);
+        } catch (IllegalArgumentException e) {
+            throw store.wrong("--because: " + e.getMessage());
+        }
         store.print(json ? JsonText.indented(Json.result("cancelled", count)) : "Dead letters now: " + count + ".");
         return Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE;
     }

@@ -5,6 +5,7 @@ import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.postgres.StoreInspection;
 
 /** The number of messages that a verb changes. */
@@ -15,7 +16,7 @@ final class Counted {
     static int print(Store store, StoreInspection inspected, UnhandledFilter filter, String what, boolean json) {
         var groups = inspected.deadLetters().groups(filter);
         long count = groups.stream().mapToLong(DeadLetterGroup::count).sum();
-        if (json) store.print(JsonText.indented(Json.groups(groups).put("count", count)));
+        if (json) store.print(JsonText.indented(UnhandledJson.groups(groups).put("count", count)));
         else {
             if (count > 0) store.print(ListDeadLetters.table(groups));
             store.print("Messages that " + what + ": " + count + ". Nothing was changed.");

@@ -2,7 +2,7 @@ package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
+import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.postgres.StoreInspection;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ final class ExportDeadLetters implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::export);
+        return store.withEach(service -> export(service.store()));
     }
 
     private int export(StoreInspection inspected) {
@@ -45,7 +45,7 @@ final class ExportDeadLetters implements Callable<Integer> {
             for (var letter : page) {
                 // A message that was replayed meanwhile is no longer a dead letter.
                 var content = dead.find(letter.id());
-                if (content.isPresent()) store.print(JsonText.line(Json.of(content.get())));
+                if (content.isPresent()) store.printJsonLine(UnhandledJson.of(content.get()));
             }
             if (page.size() < AT_ONCE || !store.printed()) return Exit.DONE; // the caller reports a failed output
             last = page.getLast().id();

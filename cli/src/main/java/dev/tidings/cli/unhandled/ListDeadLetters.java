@@ -2,11 +2,11 @@ package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.DeadLetterGroup;
+import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.StoreInspection;
 import java.time.Duration;
@@ -47,12 +47,13 @@ final class ListDeadLetters implements Callable<Integer> {
     public Integer call() {
         if (grouped && discarded) throw store.wrong("--group and --discarded cannot be combined.");
         page.requireSense(store);
-        return store.with(grouped ? this::groups : this::list);
+        return store.withEach(service -> grouped ? groups(service.store()) : list(service.store()));
     }
 
     private int groups(StoreInspection inspected) {
         var groups = inspected.deadLetters().groups(chosen.filter());
-        store.print(json ? JsonText.indented(Json.groups(groups)) : table(groups));
+        if (json) store.printJson(UnhandledJson.groups(groups));
+        else store.print(table(groups));
         return Exit.DONE;
     }
 
@@ -74,10 +75,10 @@ final class ListDeadLetters implements Callable<Integer> {
         int limit = page.limit();
         var dead = inspected.deadLetters();
         var letters = discarded
-                ? dead.discarded(chosen.filter(), page.after(), limit)
-                : dead.list(chosen.filter(), page.after(), limit);
+                ? dead.discarded(chosen.filter(), page.after(store), limit)
+                : dead.list(chosen.filter(), page.after(store), limit);
         var next = page.next(letters, DeadLetter::id);
-        if (json) store.print(JsonText.indented(Json.letters(letters, next)));
+        if (json) store.printJson(UnhandledJson.letters(letters, next));
         else print(letters, next);
         return Exit.DONE;
     }
@@ -90,7 +91,7 @@ final class ListDeadLetters implements Callable<Integer> {
         var table = new Table("ID", "FAILED", "TRIED", "QUEUE", "TYPE", "SUBJECT", "WHY");
         for (var letter : letters) table.row(cells(letter));
         store.print(table);
-        if (next != null) store.print("There may be more. Next page: --after " + next);
+        if (next != null) store.print("There may be more. Next page: " + store.options("--after " + next));
     }
 
     private static Object[] cells(DeadLetter letter) {

@@ -2,11 +2,11 @@ package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.StoreInspection;
 import java.time.Duration;
@@ -45,16 +45,16 @@ final class ListRetries implements Callable<Integer> {
     @Override
     public Integer call() {
         page.requireSense(store);
-        return store.with(this::list);
+        return store.withEach(service -> list(service.store()));
     }
 
     private int list(StoreInspection inspected) {
         int limit = page.limit();
         var retries = inspected.retries();
-        var messages = retries.list(chosen.filter(), page.after(), limit);
+        var messages = retries.list(chosen.filter(), page.after(store), limit);
         var status = retries.status(chosen.filter());
         var next = page.next(messages, WaitingMessage::id);
-        if (json) store.print(JsonText.indented(Json.waiting(status, messages, next)));
+        if (json) store.printJson(UnhandledJson.waiting(status, messages, next));
         else print(status, messages, next);
         return Exit.DONE;
     }
@@ -67,7 +67,7 @@ final class ListRetries implements Callable<Integer> {
         }
         store.print("Waiting: " + status.waiting() + ", under way: " + status.underWay() + ", behind others: "
                 + status.behind() + ", stuck: " + status.stuck() + ".");
-        if (next != null) store.print("There may be more. Next page: --after " + next);
+        if (next != null) store.print("There may be more. Next page: " + store.options("--after " + next));
     }
 
     private static Object[] cells(WaitingMessage waiting) {

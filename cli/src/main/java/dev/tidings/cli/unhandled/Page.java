@@ -33,7 +33,9 @@ final class Page {
         return limit;
     }
 
-    long after() {
+    /** Returns the position of the page. Each schema has its own numbers, so it needs one schema. */
+    long after(Store store) {
+        if (after > 0) store.requireOneSchema("--after");
         return after;
     }
 

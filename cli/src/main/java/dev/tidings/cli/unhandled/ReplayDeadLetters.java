@@ -8,6 +8,7 @@ import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.text.SavedText;
+import dev.tidings.operations.failed.BodyText;
 import dev.tidings.postgres.StoreInspection;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

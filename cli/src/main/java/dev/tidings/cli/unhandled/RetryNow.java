@@ -4,7 +4,9 @@ import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.failed.RetryActions;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,11 +52,11 @@ sealed class RetryNow implements Callable<Integer> {
     @Override
     public Integer call() {
         var filter = chosen.filter(store, all);
-        return store.with(inspected -> retryNow(inspected, filter));
+        return store.withService(service -> retryNow(service, filter));
     }
 
-    private int retryNow(StoreInspection inspected, UnhandledFilter filter) {
-        int count = inspected.retries().retryNow(filter);
+    private int retryNow(Service service, UnhandledFilter filter) throws SQLException {
+        long count = new RetryActions(service, store.who()).retryNow(filter);
         store.print(json ? JsonText.indented(Json.result(countField, count)) : "Due now: " + count + ".");
         return Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE;
     }

@@ -2,10 +2,12 @@ package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonLayout;
-import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.deadletter.DeadLetter;
+import dev.tidings.operations.failed.BodyText;
+import dev.tidings.operations.failed.Letter;
+import dev.tidings.operations.failed.UnhandledJson;
+import dev.tidings.operations.text.JsonLayout;
 import dev.tidings.postgres.StoreInspection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -43,7 +45,8 @@ final class ShowDeadLetter implements Callable<Integer> {
     @Override
     public Integer call() {
         if (json && bodyAlone) throw store.wrong("--json and --body cannot be combined.");
-        return store.with(this::show);
+        return store.withOwner(
+                "dead letter " + id, service -> Letter.exists(service, id), service -> show(service.store()));
     }
 
     private int show(StoreInspection inspected) {
@@ -54,7 +57,8 @@ final class ShowDeadLetter implements Callable<Integer> {
         }
         var content = found.get();
         if (bodyAlone) return body(content);
-        store.print(json ? JsonText.indented(Json.of(content)) : told(content));
+        if (json) store.printJson(UnhandledJson.of(content));
+        else store.print(told(content));
         return Exit.DONE;
     }
 
@@ -141,7 +145,6 @@ final class ShowDeadLetter implements Callable<Integer> {
         var text = BodyText.of(body, content.properties());
         if (text == null)
             return "base64 " + new String(Base64.getMimeEncoder().encode(body), StandardCharsets.US_ASCII);
-        var json = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        return JsonText.isJson(json) ? JsonLayout.indented(json) : text;
+        return JsonLayout.readable(text, Integer.MAX_VALUE);
     }
 }

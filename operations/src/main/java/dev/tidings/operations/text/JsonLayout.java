@@ -1,4 +1,4 @@
-package dev.tidings.cli.text;
+package dev.tidings.operations.text;
 
 /**
  * Indentation of JSON that changes only white space. A tree would hide a duplicate key, and rewrite numbers and
@@ -21,6 +21,18 @@ public final class JsonLayout {
     public static String indented(String json) {
         var layout = new JsonLayout(json);
         for (int at = 0; at < json.length(); ) at = layout.append(at);
+        return layout.shown.toString();
+    }
+
+    /**
+     * Indents a text if it is JSON. Another text stays as it is, and so does JSON whose deep nesting would make it
+     * longer than {@code longest} characters.
+     */
+    public static String readable(String text, int longest) {
+        var json = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        if (!JsonSyntax.isJson(json)) return text;
+        var layout = new JsonLayout(json);
+        for (int at = 0; at < json.length(); at = layout.append(at)) if (layout.shown.length() > longest) return text;
         return layout.shown.toString();
     }
 

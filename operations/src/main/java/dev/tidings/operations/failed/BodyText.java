@@ -1,11 +1,11 @@
-package dev.tidings.cli.unhandled;
+package dev.tidings.operations.failed;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.MessageProperties;
-import dev.tidings.cli.text.Printable;
 import dev.tidings.internal.text.SavedText;
+import dev.tidings.operations.text.ControlCharacters;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The conversion between a message's body and the text that a person edits. A corrected message keeps its properties,
  * so the service reads the new body in the charset that they declare.
  */
-final class BodyText {
+public final class BodyText {
 
     private static final Pattern CHARSET = Pattern.compile("(?i); *charset=([^;]*)");
     private static final Set<String> PLAIN = Set.of("", "identity", "utf-8", "utf8");
@@ -26,23 +26,23 @@ final class BodyText {
     private BodyText() {}
 
     /** Returns null if the body is not text. */
-    static @Nullable String of(byte[] body, MessageProperties properties) {
+    public static @Nullable String of(byte[] body, MessageProperties properties) {
         try {
             var charset = charsetOf(properties);
             if (!charset.equals(UTF_8))
                 return charset.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-            var exact = Json.text(body);
+            var exact = utf8(body);
             if (exact != null && exact.indexOf('\0') < 0) return exact;
             // Many binary bodies are valid UTF-16, too.
             var converted = SavedText.decoded(body);
             return converted.stripLeading().startsWith("{") ? converted : exact;
         } catch (CharacterCodingException | IllegalArgumentException e) {
-            return Json.text(body);
+            return utf8(body);
         }
     }
 
     /** @throws IllegalArgumentException if the service could not read this text as the body; says why */
-    static byte[] body(String text, MessageProperties properties) {
+    public static byte[] body(String text, MessageProperties properties) {
         var encoding = properties.contentEncoding();
         if (encoding != null && !PLAIN.contains(encoding.strip().toLowerCase(Locale.ROOT)))
             throw unsupported("content encoding " + encoding);
@@ -54,7 +54,17 @@ final class BodyText {
         return text.getBytes(charset);
     }
 
-    private static Charset charsetOf(MessageProperties properties) {
+    /** Returns null if the bytes are not UTF-8. */
+    static @Nullable String utf8(byte[] body) {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+        } catch (CharacterCodingException e) {
+            return null;
+        }
+    }
+
+    /** @throws IllegalArgumentException if Java does not know the declared charset */
+    static Charset charsetOf(MessageProperties properties) {
         var declared = CHARSET.matcher(properties.contentType() == null ? "" : properties.contentType());
         if (!declared.find()) return UTF_8;
         var name = declared.group(1).replace("\"", "").strip();
@@ -67,7 +77,7 @@ final class BodyText {
     }
 
     private static IllegalArgumentException unsupported(String what) {
-        return new IllegalArgumentException("the message declares the " + Printable.of(what)
+        return new IllegalArgumentException("the message declares the " + ControlCharacters.replaced(what)
                 + ", which is not supported. Publish the message again, and discard this one.");
     }
 }

@@ -1,0 +1,85 @@
+package dev.tidings.operations.failed;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.operations.text.Ages;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** A filter as an SQL condition on {@code unhandled}. It selects the same messages as in the store's own queries. */
+final class Condition {
+
+    private static final int IDS_IN_WORDS = 20;
+
+    private final StringBuilder sql = new StringBuilder("true");
+    private final List<Object> arguments = new ArrayList<>();
+
+    Condition(UnhandledFilter filter) {
+        var ids = filter.ids();
+        if (ids != null) and("id = any(?)", ids.stream().mapToLong(id -> id).toArray());
+        andText("queue = ?", filter.queue());
+        andText("type = ?", filter.type());
+        andText("subject = ?", filter.subject());
+        andText("reason = ?", filter.reason());
+        andText("? in (exception, split_part(exception, '.', -1))", filter.exception());
+        andAge("<=", filter.olderThan());
+        andAge(">", filter.youngerThan());
+    }
+
+    private void andText(String part, @Nullable String text) {
+        if (text != null) and(part, storable(text));
+    }
+
+    private void andAge(String comparison, @Nullable Duration age) {
+        if (age != null)
+            and("coalesce(last_failure, came_at) " + comparison + " now() - ? * interval '1 ms'", age.toMillis());
+    }
+
+    private void and(String part, Object argument) {
+        sql.append(" and ").append(part);
+        arguments.add(argument);
+    }
+
+    /** Returns the statement with this condition in place of {@code {filter}}. */
+    String in(String statement) {
+        return statement.replace("{filter}", sql);
+    }
+
+    /** Returns all arguments of a statement in which the condition has the last ones. */
+    Object[] after(Object... first) {
+        var all = new ArrayList<>(List.of(first));
+        all.addAll(arguments);
+        return all.toArray();
+    }
+
+    /** Replaces NUL, as the store did when it wrote the text. */
+    static String storable(String text) {
+        return text.replace('\0', '\uFFFD');
+    }
+
+    /** Describes a selection for the audit trail. */
+    static String inWords(UnhandledFilter filter) {
+        var words = new StringJoiner(", ").setEmptyValue("all");
+        var ids = filter.ids();
+        if (ids != null)
+            words.add((ids.size() == 1 ? "number " : "numbers ")
+                    + ids.stream()
+                            .sorted()
+                            .limit(IDS_IN_WORDS)
+                            .map(String::valueOf)
+                            .collect(joining(" "))
+                    + (ids.size() > IDS_IN_WORDS ? " and " + (ids.size() - IDS_IN_WORDS) + " more" : ""));
+        if (filter.queue() != null) words.add("queue " + filter.queue());
+        if (filter.type() != null) words.add("type " + filter.type());
+        if (filter.subject() != null) words.add("subject " + filter.subject());
+        if (filter.reason() != null) words.add("reason " + filter.reason());
+        if (filter.exception() != null) words.add("exception " + filter.exception());
+        if (filter.olderThan() != null) words.add("older than " + Ages.text(filter.olderThan()));
+        if (filter.youngerThan() != null) words.add("younger than " + Ages.text(filter.youngerThan()));
+        return words.toString();
+    }
+}

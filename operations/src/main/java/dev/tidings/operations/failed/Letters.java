@@ -1,0 +1,90 @@
+package dev.tidings.operations.failed;
+
+import dev.tidings.deadletter.DeadLetter;
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.operations.Service;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One page of dead letters. No index serves a filter, so a page searches at most {@link Causes#NEWEST} letters.
+ *
+ * @param next the position of the next page; null at the end
+ * @param hasStopped whether the search reached its bound before the page was full
+ */
+public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasStopped) {
+
+    /** Reads the letters in the order of their index, and ends as soon as the page is full. */
+    private static final String OF_ALL = "select " + Rows.COLUMNS + """
+          from (select * from {schema}.unhandled where state = '{state}' and id {beyond} ?
+                 order by id {direction} limit %d) searched
+         where {filter} order by id {direction} limit {limit}""".formatted(Causes.NEWEST);
+
+    private static final String LAST_SEARCHED = """
+        select id from {schema}.unhandled where state = '{state}' and id {beyond} ?
+         order by id {direction} offset %d limit 2""".formatted(Causes.NEWEST - 1);
+
+    /** Reads a small queue through the unique index. So its letters are found behind a flood in another queue. */
+    private static final String OF_QUEUE = "select " + Rows.COLUMNS + """
+          from (select * from {schema}.unhandled where queue = ? order by source, message_id limit %d) searched
+         where state = '{state}' and id {beyond} ? and {filter} order by id {direction} limit {limit}""".formatted(Rows.COUNTED);
+
+    private static final String BEYOND_SMALL = """
+        select from {schema}.unhandled where queue = ? order by source, message_id offset %d limit 1""".formatted(Rows.COUNTED - 1);
+
+    /**
+     * The place and the size of a page.
+     *
+     * @param position the page begins beyond this number
+     */
+    public record Page(boolean isNewestFirst, long position, int limit) {
+
+        public static Page before(@Nullable Long number, int limit) {
+            return new Page(true, number == null ? Long.MAX_VALUE : number, limit);
+        }
+
+        public static Page after(long number, int limit) {
+            return new Page(false, number, limit);
+        }
+
+        private String in(String sql) {
+            return sql.replace("{beyond}", isNewestFirst ? "<" : ">")
+                    .replace("{direction}", isNewestFirst ? "desc" : "asc")
+                    .replace("{limit}", String.valueOf(limit + 1));
+        }
+    }
+
+    public static Letters dead(Service service, UnhandledFilter filter, Page page) throws SQLException {
+        return of(service, "DEAD", filter, page);
+    }
+
+    public static Letters discarded(Service service, UnhandledFilter filter, Page page) throws SQLException {
+        return of(service, "DISCARDED", filter, page);
+    }
+
+    private static Letters of(Service service, String state, UnhandledFilter filter, Page page) throws SQLException {
+        var condition = new Condition(filter);
+        var queue = filter.queue();
+        boolean isSmall = queue != null && isSmall(service, queue);
+        var found = service.query(
+                condition.in(page.in(isSmall ? OF_QUEUE : OF_ALL).replace("{state}", state)),
+                Rows::letter,
+                queue != null && isSmall
+                        ? condition.after(Condition.storable(queue), page.position())
+                        : condition.after(page.position()));
+        if (found.size() > page.limit())
+            return new Letters(
+                    found.subList(0, page.limit()), found.get(page.limit() - 1).id(), false);
+        if (isSmall) return new Letters(found, null, false);
+        var edge =
+                service.query(page.in(LAST_SEARCHED).replace("{state}", state), row -> row.getLong(1), page.position());
+        return edge.size() < 2 ? new Letters(found, null, false) : new Letters(found, edge.getFirst(), true);
+    }
+
+    /** Returns whether the queue has so few rows, in any state, that a page may read all of them. */
+    static boolean isSmall(Service service, String queue) throws SQLException {
+        return service.query(BEYOND_SMALL, row -> true, Condition.storable(queue))
+                .isEmpty();
+    }
+}

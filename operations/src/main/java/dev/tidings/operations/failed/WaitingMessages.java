@@ -1,0 +1,105 @@
+package dev.tidings.operations.failed;
+
+import dev.tidings.deadletter.Retries;
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.internal.deadletter.UnhandledViews.RetriesStatus;
+import dev.tidings.operations.Service;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One page of the messages that wait for a retry or behind others, in their order of arrival. Of very many, it reads
+ * some of each queue.
+ *
+ * @param next the position of the next page; null at the end
+ * @param isComplete false if list and counts cover only some of the messages
+ */
+public record WaitingMessages(
+        List<WaitingMessage> list,
+        Retries.Status status,
+        @Nullable Long next,
+        boolean isComplete) {
+
+    private static final int LEAST_OF_A_QUEUE = 100;
+
+    /** No index has these rows in the order of their numbers. Each part follows the index of its state. */
+    private static final String SEEN = """
+        with given (queues, share) as (values (?::text[], ?::int)),
+        seen as (
+            select u.* from given, unnest(queues) q (name), lateral (
+                (select * from {schema}.unhandled where state = 'RETRY' and queue = q.name
+                  order by attempts > ended, due_at limit share)
+                union all
+                (select * from {schema}.unhandled where state = 'BEHIND' and queue = q.name
+                  order by subject, id limit share)) u)
+        """;
+
+    /** Returns the queues with waiting messages, and the larger count of their two states, up to the share. */
+    private static final String SIZES = """
+        with given (queues, share) as (values (?::text[], ?::int))
+        select q.name, greatest(
+                   (select count(*) from (select from {schema}.unhandled where state = 'RETRY' and queue = q.name
+                                           order by attempts > ended, due_at limit share) retries),
+                   (select count(*) from (select from {schema}.unhandled where state = 'BEHIND' and queue = q.name
+                                           order by subject, id limit share) behind)) as size
+          from given, unnest(queues) q (name)""";
+
+    private static final String LIST =
+            SEEN + "select " + Rows.COLUMNS + " from seen where id > ? and {filter} order by id limit {limit}";
+
+    /** As in the store: a message is stuck if it is the first of its subject, and overdue or behind nothing. */
+    private static final String STATUS = SEEN + """
+        , judged as materialized (
+            select state, attempts > ended as has_begun, came_at,
+                   (state = 'BEHIND' or due_at < now() - interval '1 minute') and (not blocks or (
+                       select before.id from {schema}.unhandled before
+                        where before.queue = s.queue and before.subject = s.subject and before.blocks
+                          and before.state <> 'DISCARDED' and before.id < s.id
+                        order by before.id desc limit 1) is null) as is_stuck
+              from seen s where {filter})
+        select count(*) filter (where state = 'RETRY' and not has_begun), count(*) filter (where state = 'RETRY' and has_begun),
+               count(*) filter (where state = 'BEHIND'), count(*) filter (where is_stuck),
+               count(*) filter (where is_stuck and has_begun),
+               (extract(epoch from now() - min(came_at)) * 1000)::bigint
+          from judged""";
+
+    private record Size(String queue, int rows) {}
+
+    public static WaitingMessages of(Service service, UnhandledFilter filter, long after, int limit)
+            throws SQLException {
+        var chosen = filter.queue();
+        var all = chosen == null ? Rows.queues(service) : List.of(Condition.storable(chosen));
+        var busy = sizes(service, all, LEAST_OF_A_QUEUE).stream()
+                .filter(size -> size.rows() > 0)
+                .toList();
+        var queues = busy.stream().map(Size::queue).toList();
+        long large =
+                busy.stream().filter(size -> size.rows() == LEAST_OF_A_QUEUE).count();
+        int share = Math.max(LEAST_OF_A_QUEUE, Rows.COUNTED / (int) Math.max(1, large));
+        boolean isComplete = all.size() < Rows.MOST_QUEUES
+                && (large == 0 || sizes(service, queues, share + 1).stream().allMatch(size -> size.rows() <= share));
+        var names = queues.toArray(String[]::new);
+        var condition = new Condition(filter);
+        var list = condition.in(LIST).replace("{limit}", String.valueOf(limit + 1));
+        var found = service.query(list, Rows::waiting, condition.after(names, share, after));
+        var status = service.query(condition.in(STATUS), WaitingMessages::status, condition.after(names, share));
+        var next = found.size() > limit ? (Long) found.get(limit - 1).id() : null;
+        return new WaitingMessages(found.stream().limit(limit).toList(), status.getFirst(), next, isComplete);
+    }
+
+    private static List<Size> sizes(Service service, List<String> queues, int upTo) throws SQLException {
+        return service.query(
+                SIZES, row -> new Size(row.getString(1), row.getInt(2)), queues.toArray(String[]::new), upTo);
+    }
+
+    private static Retries.Status status(ResultSet row) throws SQLException {
+        long age = row.getLong(6);
+        var oldest = row.wasNull() ? null : Duration.ofMillis(Math.max(0, age));
+        return new RetriesStatus(
+                row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), oldest);
+    }
+}
