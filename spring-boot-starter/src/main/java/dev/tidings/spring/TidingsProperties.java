@@ -170,6 +170,13 @@ record TidingsProperties(
                         "is " + retention,
                         "Set it to a duration from 1d to 36500d, such as 90d.");
         }
+
+        /** Hides a password in the URL. */
+        @Override
+        public String toString() {
+            return "Store[enabled=" + enabled + ", schema=" + schema + ", listenUrl="
+                    + (listenUrl == null ? null : Credentials.hiddenIn(listenUrl)) + "]";
+        }
     }
 
     /**

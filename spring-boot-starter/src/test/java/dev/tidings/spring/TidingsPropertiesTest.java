@@ -35,15 +35,22 @@ class TidingsPropertiesTest {
                 .withPropertyValues(
                         "spring.application.name=harbour",
                         "tidings.start-timeout=0s",
+                        "tidings.store.listen-url=jdbc:postgresql://127.0.0.1:1/fleet?password=hush&ssl=true",
                         "tidings.broker.uri=amqp://sailor:hush@127.0.0.1:1/fleet")
                 .run(context -> {
                     assertThat(context.getBean(TidingsProperties.class).toString())
-                            .contains("amqp://******@127.0.0.1:1/fleet")
+                            .contains("amqp://******@127.0.0.1:1/fleet", "fleet?password=******&ssl=true")
                             .doesNotContain("hush");
                     var shown = context.getBean(SanitizingFunction.class)
                             .apply(data("TIDINGS_BROKER_URI", "amqps://sailor:" + SECRET + "@127.0.0.1:1/fleet"));
                     assertThat(shown.getValue()).isEqualTo("amqps://******@127.0.0.1:1/fleet");
                 });
+    }
+
+    @Test
+    void a_password_that_equals_a_name_is_hidden_only_in_its_own_place() {
+        assertThat(Credentials.hiddenIn("fleet cannot use amqp://fleet:fleet@fleet/fleet"))
+                .isEqualTo("fleet cannot use amqp://******@fleet/fleet");
     }
 
     @Test

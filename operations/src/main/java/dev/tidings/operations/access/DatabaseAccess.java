@@ -37,6 +37,9 @@ public final class DatabaseAccess implements AutoCloseable {
         // The driver would take them for a part of the host name.
         if (url.split("\\?", 2)[0].contains("@"))
             throw unusable("contains a user", "Use TIDINGS_DATABASE_USER and TIDINGS_DATABASE_PASSWORD instead.");
+        // The driver would take it for a part of the database's name, which errors show.
+        if (url.split("\\?", 2)[0].matches("(?is).*password=.*"))
+            throw unusable("has a password before its ?", "Use TIDINGS_DATABASE_PASSWORD instead.");
         var source = new KeptSession();
         try {
             source.setUrl(url);

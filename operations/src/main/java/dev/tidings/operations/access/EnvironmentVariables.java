@@ -1,6 +1,7 @@
 package dev.tidings.operations.access;
 
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The environment variables with addresses and credentials. An empty variable counts as not set. */
@@ -8,6 +9,13 @@ public record EnvironmentVariables(Map<String, String> variables) {
 
     public static final String BROKER_URI = "TIDINGS_BROKER_URI";
     public static final String DATABASE_URL = "TIDINGS_DATABASE_URL";
+
+    /** Greedy up to the last @, because a password may contain an unescaped one. */
+    private static final Pattern LOGIN = Pattern.compile("//\\S*@");
+
+    private static final Pattern PARAMETER = Pattern.compile("(?i)(password=)[^&\\s]*[^&\\s\"]");
+    private static final Pattern OWN_LOGIN = Pattern.compile("//.*@");
+    private static final Pattern OWN_PARAMETER = Pattern.compile("(?i)(password=)[^&]* [^&]*");
 
     public @Nullable String brokerUri() {
         return get(BROKER_URI);
@@ -30,11 +38,24 @@ public record EnvironmentVariables(Map<String, String> variables) {
         return value == null || value.isBlank() ? null : value;
     }
 
-    /** Returns the text without the passwords of this environment. */
+    /** Returns whether any address or credential is set. */
+    public boolean namesAServer() {
+        return brokerUri() != null || databaseUrl() != null || databaseUser() != null || databasePassword() != null;
+    }
+
+    /**
+     * Returns the text without the credentials of the addresses in it. It finds them by their place, never by their
+     * value alone: stars instead of the database's name, or of any word that a reader can guess, would tell the
+     * password.
+     */
     public String withoutSecrets(String text) {
-        var hidden = text.replaceAll("//[^\\s/@]*@", "//******@");
-        var password = databasePassword();
-        return password == null ? hidden : hidden.replace(password, "******");
+        var hidden = text;
+        // These two may contain a space, where the patterns end.
+        var login = OWN_LOGIN.matcher(String.valueOf(brokerUri()));
+        if (login.find()) hidden = hidden.replace(login.group(), "//******@");
+        var parameter = OWN_PARAMETER.matcher(String.valueOf(databaseUrl()));
+        while (parameter.find()) hidden = hidden.replace(parameter.group(), parameter.group(1) + "******");
+        return PARAMETER.matcher(LOGIN.matcher(hidden).replaceAll("//******@")).replaceAll("$1******");
     }
 
     /** Hides the passwords. */
