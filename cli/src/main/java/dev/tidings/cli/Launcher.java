@@ -1,6 +1,7 @@
 package dev.tidings.cli;
 
 import dev.tidings.cli.access.Exit;
+import dev.tidings.cli.access.RunningDemo;
 import dev.tidings.cli.contract.ContractsCommand;
 import dev.tidings.cli.doctor.DoctorCommand;
 import dev.tidings.cli.event.EventsCommand;
@@ -59,8 +60,9 @@ public final class Launcher {
             System.exit(Exit.USAGE);
         }
         var out = new StandardOutput();
-        System.exit(
-                commandLine(System.getenv(), out::isUnread).setOut(out.writer()).execute(arguments));
+        var demo = RunningDemo.find(System.getProperty("tidings.checkout"), System.getenv());
+        var tool = demo.announceIn(commandLine(demo.addTo(System.getenv()), out::isUnread));
+        System.exit(tool.setOut(out.writer()).execute(arguments));
     }
 
     /** Java replaces each byte that the locale cannot read. A verb would then act on another text. */
