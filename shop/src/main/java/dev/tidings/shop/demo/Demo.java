@@ -156,6 +156,41 @@ public final class Demo implements AutoCloseable {
         keep("event feed", EventFeed.open(broker, follower));
     }
 
+    /** Tells {@code listener} when a part stops and when it is back, until the demo closes. */
+    synchronized void watch(Consumer<PartWatch.Change> listener) {
+        requireOpen();
+        var watch = keep("watch", new PartWatch(settings, database, broker, listener));
+        keep("watch", new Repeating("demo-watch", PartWatch.INTERVAL, watch::look));
+    }
+
+    /** Lets customers use the shop, until the demo closes. */
+    synchronized void startTraffic(Consumer<Traffic.Trouble> listener) {
+        requireOpen();
+        keep(
+                "traffic",
+                new Repeating("demo-traffic", Traffic.INTERVAL, new Traffic(client(), mailbox(), listener)::step));
+    }
+
+    /**
+     * Lets {@code ./tidings} find the embedded servers, until the demo closes. The passwords of real servers are not
+     * written, and no verb should reach such a server unasked.
+     */
+    synchronized void announceIn(Path checkout) {
+        requireOpen();
+        var variables = new TreeMap<String, String>();
+        if (settings.broker() == null) variables.put("TIDINGS_BROKER_URI", broker.toString());
+        if (settings.database() == null) {
+            variables.put("TIDINGS_DATABASE_URL", database.jdbcUrl());
+            variables.put("TIDINGS_DATABASE_USER", database.user());
+            variables.put("TIDINGS_DATABASE_PASSWORD", database.password());
+        }
+        keep("announcement", Announcement.of(checkout, variables));
+    }
+
+    DemoSettings settings() {
+        return settings;
+    }
+
     URI broker() {
         return broker;
     }
@@ -188,9 +223,13 @@ public final class Demo implements AutoCloseable {
     }
 
     private synchronized <T extends AutoCloseable> T begin(Part part, Consumer<String> progress, Supplier<T> start) {
-        if (closed) throw new DemoException("The demo was stopped while it started.");
+        requireOpen();
         progress.accept(part.label());
         return keep(part.label(), start.get());
+    }
+
+    private synchronized void requireOpen() {
+        if (closed) throw new DemoException("The demo was stopped while it started.");
     }
 
     private synchronized <T extends AutoCloseable> T keep(String name, T running) {

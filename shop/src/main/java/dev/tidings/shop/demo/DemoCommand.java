@@ -64,6 +64,12 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean observe;
 
     @Option(
+            names = "--traffic",
+            description = "Lets customers order every two seconds, with some trouble: retries, dead letters,"
+                    + " compensations and a stuck saga. Shows the trouble instead of their events.")
+    private boolean traffic;
+
+    @Option(
             names = "--directory",
             paramLabel = "<path>",
             description = "Data directory of the embedded parts; default ${DEFAULT-VALUE}.")
@@ -74,6 +80,8 @@ public final class DemoCommand implements Callable<Integer> {
         if (once && observe)
             throw new DemoException(
                     "--once stops before the metrics show anything. Leave out either --observe or --once.");
+        if (once && traffic)
+            throw new DemoException("--once checks that nothing goes wrong. Leave out either --traffic or --once.");
         var settings = DemoSettings.of(directory.toAbsolutePath().normalize(), System.getenv());
         var screen = Screen.of(spec.commandLine().getOut());
         return once ? runOnce(settings, screen) : follow(settings, screen);
@@ -91,11 +99,26 @@ public final class DemoCommand implements Callable<Integer> {
         }));
         demo.start(screen::starting);
         started.set(true);
+        Shelves.fill(demo.client());
+        announce(demo, screen);
         screen.listeners(demo.listeners());
-        screen.invitation(demo);
-        demo.follow(screen::event);
+        screen.invitation(demo, traffic);
+        demo.follow(event -> {
+            if (!Traffic.caused(event)) screen.event(event);
+        });
+        demo.watch(screen::change);
+        if (traffic) demo.startTraffic(screen::trouble);
         new CountDownLatch(1).await();
         return CommandLine.ExitCode.OK;
+    }
+
+    /** The demo is useful without this, for example in a checkout that is read-only. */
+    private static void announce(Demo demo, Screen screen) {
+        try {
+            demo.announceIn(CHECKOUT);
+        } catch (DemoException e) {
+            screen.line(String.valueOf(e.getMessage()));
+        }
     }
 
     private int runOnce(DemoSettings configured, Screen screen) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package dev.tidings.shop.demo;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -55,14 +56,29 @@ final class Screen {
         line("");
     }
 
-    void invitation(Demo demo) {
+    void invitation(Demo demo, boolean hasTraffic) {
         line("Register a user:");
         line(paint(
                 Style.fg_green,
                 "  curl -i " + demo.users() + " -H 'Content-Type: application/json'"
                         + " -d '{\"email\":\"ada@example.org\",\"name\":\"Ada Lovelace\"}'"));
-        line("Events appear below. Ctrl-C stops the demo.");
+        line((hasTraffic ? "Your events and the trouble of the traffic" : "Events")
+                + " appear below. Ctrl-C stops the demo.");
+        if (!hasTraffic) line("To see retries, dead letters and compensations, start it with --traffic.");
         line("");
+    }
+
+    void change(PartWatch.Change change) {
+        line(now() + "  " + paint(change.isBack() ? Style.fg_green : Style.fg_red, change.text()));
+    }
+
+    void trouble(Traffic.Trouble trouble) {
+        line(String.join(
+                "  ", now(), paint(Style.fg_red, pad(trouble.kind(), 18)), printable(trouble.id()), trouble.text()));
+    }
+
+    private String now() {
+        return paint(Style.faint, CLOCK.format(Instant.now()));
     }
 
     void event(SeenEvent event) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,12 +22,23 @@ final class ShopClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+    private final HttpClient http;
     private final Ports ports;
+    private final @Nullable String correlation;
 
     ShopClient(Ports ports) {
+        this(HttpClient.newBuilder().connectTimeout(TIMEOUT).build(), ports, null);
+    }
+
+    private ShopClient(HttpClient http, Ports ports, @Nullable String correlation) {
+        this.http = http;
         this.ports = ports;
+        this.correlation = correlation;
+    }
+
+    /** Returns a client whose requests have this correlation id. */
+    ShopClient correlatedAs(String id) {
+        return new ShopClient(http, ports, id);
     }
 
     Answer register(String email, String name, String correlationId) throws InterruptedException {
@@ -47,7 +59,11 @@ final class ShopClient {
     }
 
     JsonNode product(String id) throws InterruptedException {
-        return send(to(Part.INVENTORY, "/products/" + id)).json();
+        return productOrProblem(id).json();
+    }
+
+    Answer productOrProblem(String id) throws InterruptedException {
+        return send(to(Part.INVENTORY, "/products/" + id));
     }
 
     Answer order(String customer, String product, int quantity, String paymentMethod, String key)
@@ -94,6 +110,7 @@ final class ShopClient {
     }
 
     private Answer send(HttpRequest.Builder request) throws InterruptedException {
+        if (correlation != null) request.setHeader("X-Correlation-Id", correlation);
         try {
             var response = http.send(request.build(), BodyHandlers.ofString());
             var body = response.body().isEmpty() ? JSON.missingNode() : JSON.readTree(response.body());

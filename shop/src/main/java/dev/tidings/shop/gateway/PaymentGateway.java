@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -24,8 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
  * Simulated payment gateway on loopback: {@code POST /charges} and {@code POST /refunds} with an
  * {@code Idempotency-Key}, {@code GET /books}, {@code GET} and {@code PUT /faults}. Keeps its books in memory.
  *
- * <p>Two payment methods always behave the same: {@code card-declined} is declined. {@code card-of-a-slow-bank} is
- * charged, but only a repeated request gets an answer in time.
+ * <p>Three payment methods always behave the same: {@code card-declined} is declined. {@code card-of-a-slow-bank} is
+ * charged, but only a repeated request gets an answer in time. {@code card-of-a-stubborn-bank} is as slow, and also
+ * refuses the first refund.
  */
 public final class PaymentGateway implements AutoCloseable {
 
@@ -38,10 +41,12 @@ public final class PaymentGateway implements AutoCloseable {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9-]{1,100}");
     private static final String DECLINED = "card-declined";
     private static final String SLOW_BANK = "card-of-a-slow-bank";
+    private static final String STUBBORN_BANK = "card-of-a-stubborn-bank";
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final GatewayBooks books = new GatewayBooks();
+    private final Set<String> refundsToRefuse = ConcurrentHashMap.newKeySet();
     private volatile GatewayFaults faults = GatewayFaults.NONE;
 
     private PaymentGateway(int port) throws IOException {
@@ -153,7 +158,8 @@ public final class PaymentGateway implements AutoCloseable {
     }
 
     private boolean isFirstOfSlowBank(String key, JsonNode body) {
-        return body.path("method").asString("").equals(SLOW_BANK) && books.attempts(key) == 0;
+        var method = body.path("method").asString("");
+        return (method.equals(SLOW_BANK) || method.equals(STUBBORN_BANK)) && books.attempts(key) == 0;
     }
 
     private Answer charge(String key, JsonNode body) {
@@ -161,6 +167,7 @@ public final class PaymentGateway implements AutoCloseable {
         if (!body.path("amount").isIntegralNumber() || method.isEmpty())
             return refused(400, "amount must be a whole number, method a text.");
         var decline = method.equals(DECLINED) || isChosen(key, faults.decline()) ? "insufficient funds" : null;
+        if (method.equals(STUBBORN_BANK) && books.attempts(key) == 0) refundsToRefuse.add(key);
         var entry = books.charge(key, body.path("amount").longValue(), decline);
         return switch (entry.state()) {
             case CHARGED, REFUNDED -> new Answer(201, described(entry));
@@ -170,6 +177,7 @@ public final class PaymentGateway implements AutoCloseable {
     }
 
     private Answer refund(String key, JsonNode body) {
+        if (refundsToRefuse.remove(key)) return refused(422, "the bank wants to be asked again");
         if (isChosen(key, faults.refuseRefunds())) return refused(422, "this card takes no refunds");
         return new Answer(200, described(books.refund(key)));
     }

@@ -1,18 +1,30 @@
 package dev.tidings.shop.demo;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.tidings.cli.access.RunningDemo;
+import dev.tidings.cli.explain.ExplainCommand;
+import dev.tidings.cli.unhandled.DeadLetterCommand;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 @ExtendWith(World.Extension.class)
 class DemoTest {
@@ -23,6 +35,115 @@ class DemoTest {
                 .isNotEmpty()
                 .allSatisfy(
                         check -> assertThat(check.holds()).as(check.toString()).isTrue());
+    }
+
+    @Test
+    void the_shelves_are_filled_and_a_second_start_keeps_the_stock(World world) throws Exception {
+        var shop = world.demo().client();
+        Shelves.fill(shop);
+        assertThat(shop.product("tea-darjeeling").path("available").asInt()).isPositive();
+        shop.stock("teapot", 7, 4000, 0);
+        shop.stock("mug", 0, 900, 0);
+
+        Shelves.fill(shop);
+
+        assertThat(shop.product("teapot").path("available").asInt()).isEqualTo(7);
+        assertThat(shop.product("mug").path("available").asInt()).isEqualTo(Shelves.FULL);
+        assertThat(shop.product("mug").path("unitPrice").asInt()).isEqualTo(900);
+    }
+
+    @Test
+    void the_traffic_causes_trouble_that_the_tool_finds_and_repairs(World world, @TempDir Path checkout)
+            throws Exception {
+        var demo = world.demo();
+        demo.announceIn(checkout);
+        var tool = new Operator(RunningDemo.find(checkout.toString(), Map.of()).addTo(Map.of()));
+        var ids = new HashMap<String, String>();
+        var traffic = new Traffic(demo.client(), demo.mailbox(), trouble -> ids.put(trouble.kind(), trouble.id()));
+        for (int step = 0; step < 5; step++) traffic.step();
+        assertThat(ids).containsOnlyKeys("dead letter", "compensation", "retry", "stuck saga");
+
+        tool.awaitStory(ids.get("compensation"), "COMPENSATED", "inventory.release");
+        tool.awaitStory(ids.get("retry"), "451");
+        tool.awaitStory(ids.get("dead letter"), "552", "waits for a person");
+        tool.awaitStory(ids.get("stuck saga"), "STUCK");
+
+        demo.mailbox().clear();
+        tool.replay(ids.get("dead letter"));
+        world.askSaga(requireNonNull(ids.get("stuck saga")), "RESUME");
+
+        tool.awaitStory(ids.get("dead letter"), "replayed", "email.sent");
+        tool.awaitStory(ids.get("stuck saga"), "is CANCELLED", "email.sent");
+        tool.awaitStory(ids.get("retry"), "email.sent");
+    }
+
+    private record Operator(Map<String, String> variables) {
+
+        void awaitStory(@Nullable String id, String... facts) {
+            await().untilAsserted(() -> assertThat(
+                            run(new CommandLine(new ExplainCommand(variables, InstantSource.system())), id))
+                    .contains(facts));
+        }
+
+        void replay(@Nullable String subject) {
+            run(
+                    DeadLetterCommand.commandLine(variables),
+                    "replay",
+                    "--subject=" + subject,
+                    "--schema=email_service_tidings");
+        }
+
+        private static String run(CommandLine command, @Nullable String... arguments) {
+            var out = new StringWriter();
+            command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(arguments);
+            return out.toString();
+        }
+    }
+
+    @Test
+    void the_watch_tells_when_a_part_stops_and_when_it_is_back(World world, @TempDir Path directory) throws Exception {
+        var access = world.demo().database();
+        var told = new ArrayList<String>();
+        world.execute("create database watched");
+        var watched = new DatabaseAccess(
+                access.jdbcUrl().replaceFirst("[^/]+$", "watched"), access.user(), access.password());
+        var ports = World.settings(directory).ports();
+        var settings = new DemoSettings(directory, directory, ports, null, null);
+        var broker = URI.create("amqp://guest:guest@127.0.0.1:" + ports.of(Part.BROKER));
+        try (var watch = new PartWatch(settings, watched, broker, change -> told.add(change.text()))) {
+            watch.look();
+            assertThat(told).as("after one miss").isEmpty();
+            watch.look();
+            assertThat(told).hasSize(8).noneMatch(text -> text.contains("database"));
+            assertThat(told)
+                    .anyMatch(text -> text.startsWith("The broker has stopped"))
+                    .anyMatch(text -> text.startsWith("The mail sink has stopped"))
+                    .anyMatch(text -> text.startsWith("order-service has stopped"));
+            told.clear();
+
+            world.execute("drop database watched with (force)");
+            for (int i = 0; i < 3; i++) watch.look();
+            assertThat(told).singleElement().asString().startsWith("The database has stopped answering.");
+            told.clear();
+
+            world.execute("create database watched");
+            try (var mails = Mailbox.start(ports.of(Part.SMTP))) {
+                assertThat(mails.port()).isEqualTo(ports.of(Part.SMTP));
+                watch.look();
+            }
+            assertThat(told).containsExactly("The database is back.", "The mail sink is back.");
+        }
+    }
+
+    @Test
+    void the_watch_is_silent_while_all_parts_answer(World world) throws Exception {
+        var demo = world.demo();
+        var told = new ArrayList<PartWatch.Change>();
+        try (var watch = new PartWatch(demo.settings(), demo.database(), demo.broker(), told::add)) {
+            for (int i = 0; i < 3; i++) watch.look();
+        }
+
+        assertThat(told).isEmpty();
     }
 
     @Test
