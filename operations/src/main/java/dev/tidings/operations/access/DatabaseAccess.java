@@ -3,6 +3,7 @@ package dev.tidings.operations.access;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -63,6 +64,12 @@ public final class DatabaseAccess implements AutoCloseable {
         } catch (SQLException e) {
             throw new UnreachableException(address(), DatabaseReason.of(e), DatabaseReason.remedy(e));
         }
+    }
+
+    /** Returns a source of connections that waits this long for each answer. It does not connect yet. */
+    public DataSource answeringWithin(Duration patience) {
+        source.setSocketTimeout(Math.toIntExact(Math.max(1, patience.toSeconds())));
+        return source;
     }
 
     /** Returns hosts, ports and database, without credentials and parameters. */

@@ -1,0 +1,283 @@
+package dev.tidings.operations.services;
+
+import dev.tidings.TidingsException;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.access.BrokerAccess;
+import dev.tidings.operations.access.DatabaseAccess;
+import dev.tidings.operations.access.DatabaseReason;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.services.Answers.Answer;
+import dev.tidings.postgres.StoreInspection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All schemas with the tables of Tidings in several databases. New schemas appear within five seconds. Thread-safe.
+ *
+ * <p>A service has the name of its schema. If several databases have that schema, the name is {@code database.schema}
+ * for each of them, so that an old link never leads to another database. Each database gets two connections.
+ */
+public final class Services implements AutoCloseable {
+
+    private final List<Database> databases;
+    private final List<DatabaseAccess> owned;
+    private final @Nullable BrokerAccess broker;
+    private final Duration patience;
+
+    private Services(Builder builder) {
+        this.databases = List.copyOf(builder.databases);
+        this.owned = List.copyOf(builder.owned);
+        this.broker = builder.broker;
+        this.patience = builder.patience;
+    }
+
+    /** Returns a builder whose statements, and waits for a connection, end after ten seconds. */
+    public static Builder builder() {
+        return builder(Duration.ofSeconds(10));
+    }
+
+    /** @param patience the timeout of a statement, and of the wait for a connection */
+    public static Builder builder(Duration patience) {
+        return new Builder(patience);
+    }
+
+    /** A question to one service. It runs in a thread of its own. */
+    public interface Question<T> {
+        T to(Service service) throws SQLException;
+    }
+
+    public List<Database> databases() {
+        return databases;
+    }
+
+    public Optional<BrokerAccess> broker() {
+        return Optional.ofNullable(broker);
+    }
+
+    /** Returns the usable services, and the reasons of the others. */
+    public Answers<Service> all() {
+        return ask(service -> service);
+    }
+
+    /** Returns the names of the services at the last look, also of those that are down. It asks no database. */
+    public List<String> names() {
+        return databases.stream()
+                .flatMap(database -> database.known().stream().map(schema -> nameOf(database, schema.name())))
+                .toList();
+    }
+
+    /**
+     * Asks each service: the databases at the same time, the services of one database in turn. A failure of a
+     * database becomes an outage in the result. Any other exception of the question is thrown.
+     */
+    public <T> Answers<T> ask(Question<T> question) {
+        var looked = look(false);
+        var answers = new ArrayList<Answer<T>>();
+        var outages = new ArrayList<>(looked.outages());
+        var round = Round.of(looked.sound(), deadline(), database -> askEach(database, question));
+        for (var each : round.results()) {
+            answers.addAll(each.answers());
+            outages.addAll(each.outages());
+        }
+        outages.addAll(round.late());
+        return new Answers<>(answers, outages);
+    }
+
+    /** Asks one of these services, and reports a failure as {@link #ask(Question)} does. */
+    public <T> Answers<T> ask(Service service, Question<T> question) {
+        SQLException failure;
+        try {
+            return new Answers<>(List.of(new Answer<>(service, question.to(service))), List.of());
+        } catch (SQLException e) {
+            failure = e;
+        } catch (TidingsException e) {
+            failure = Database.cause(e);
+        }
+        return new Answers<>(List.of(), List.of(outage("service " + service.name(), failure)));
+    }
+
+    /** Returns the reason and the remedy of a failure. */
+    public Outage outage(String about, SQLException failure) {
+        return new Outage(about, withoutSecrets(DatabaseReason.of(failure)), DatabaseReason.remedy(failure));
+    }
+
+    /**
+     * Returns one service; empty if no database has it.
+     *
+     * @throws OutageException if its tables cannot be used, or a database that may have it is down
+     */
+    public Optional<Service> named(String name) {
+        var known = find(name, false);
+        if (known.isPresent()) return known;
+        var outages = look(true).outages();
+        var found = find(name, true);
+        if (found.isEmpty() && !outages.isEmpty()) throw new OutageException(outages.getFirst());
+        return found;
+    }
+
+    /** Looks for new schemas now. */
+    public void refresh() {
+        look(true);
+    }
+
+    /** Returns the text without the passwords of the databases. */
+    public String withoutSecrets(String text) {
+        var hidden = text;
+        for (var database : databases) hidden = database.withoutSecrets(hidden);
+        return hidden;
+    }
+
+    /** Closes the connections that it has opened itself. */
+    @Override
+    public void close() {
+        owned.forEach(DatabaseAccess::close);
+    }
+
+    private record Looked(List<Database> sound, List<Outage> outages) {}
+
+    private Looked look(boolean evenIfRecent) {
+        var round = Round.of(databases, deadline(), database -> {
+            var outage = database.look(evenIfRecent);
+            return outage == null ? new Looked(List.of(database), List.of()) : new Looked(List.of(), List.of(outage));
+        });
+        var sound = new ArrayList<Database>();
+        var outages = new ArrayList<>(round.late());
+        for (var each : round.results()) {
+            sound.addAll(each.sound());
+            outages.addAll(each.outages());
+        }
+        return new Looked(sound, outages);
+    }
+
+    private <T> Answers<T> askEach(Database database, Question<T> question) {
+        var answers = new ArrayList<Answer<T>>();
+        var outages = new ArrayList<Outage>();
+        for (var schema : database.known()) {
+            SQLException failure;
+            try {
+                var service = service(database, schema);
+                answers.add(new Answer<>(service, question.to(service)));
+                continue;
+            } catch (OutageException e) {
+                outages.add(e.outage());
+                continue;
+            } catch (SQLException e) {
+                failure = e;
+            } catch (TidingsException e) {
+                failure = Database.cause(e);
+            }
+            boolean isLost = database.isLost(failure);
+            outages.add(
+                    database.outage(isLost ? database.about() : "service " + nameOf(database, schema.name()), failure));
+            if (isLost) break;
+        }
+        return new Answers<>(answers, outages);
+    }
+
+    private Optional<Service> find(String name, boolean alsoFlawed) {
+        for (var database : databases)
+            for (var schema : database.known()) {
+                boolean matches = name.equals(nameOf(database, schema.name()))
+                        || name.equals(database.name() + "." + schema.name());
+                if (matches && (alsoFlawed || schema.flaw() == null)) return Optional.of(service(database, schema));
+            }
+        return Optional.empty();
+    }
+
+    private Service service(Database database, Database.Schema schema) {
+        var name = nameOf(database, schema.name());
+        var flaw = schema.flaw();
+        if (flaw != null) throw new OutageException(new Outage("service " + name, flaw.reason(), flaw.remedy()));
+        return new Service(name, database.source(), schema.name());
+    }
+
+    private String nameOf(Database database, String schema) {
+        long sharing = databases.stream()
+                .filter(each ->
+                        each.known().stream().anyMatch(other -> other.name().equals(schema)))
+                .count();
+        return sharing > 1 ? database.name() + "." + schema : schema;
+    }
+
+    /** Leaves time for one statement to time out, so that its own reason is shown. */
+    private Duration deadline() {
+        return patience.multipliedBy(2);
+    }
+
+    /** Collects the databases. It does not connect, so a database may be down at the start. */
+    public static final class Builder {
+
+        private final Duration patience;
+        private final List<Database> databases = new ArrayList<>();
+        private final List<DatabaseAccess> owned = new ArrayList<>();
+        private @Nullable BrokerAccess broker;
+
+        private Builder(Duration patience) {
+            this.patience = patience;
+        }
+
+        /**
+         * Adds a database by its JDBC URL.
+         *
+         * @param schemas the schemas to show; none for all
+         * @throws UnreachableException if the URL cannot be read
+         */
+        public Builder database(String url, @Nullable String user, @Nullable String password, String... schemas)
+                throws UnreachableException {
+            var variables = new HashMap<>(Map.of(EnvironmentVariables.DATABASE_URL, url));
+            if (user != null) variables.put("TIDINGS_DATABASE_USER", user);
+            if (password != null) variables.put("TIDINGS_DATABASE_PASSWORD", password);
+            var environment = new EnvironmentVariables(variables);
+            var first = DatabaseAccess.of(environment);
+            var second = DatabaseAccess.of(environment);
+            owned.addAll(List.of(first, second));
+            var silence = Loan.silence(patience);
+            var source = new TwoConnections(first.answeringWithin(silence), second.answeringWithin(silence), patience);
+            var name = first.address().substring(first.address().indexOf('/') + 1);
+            return add(name, source, List.of(schemas), environment::withoutSecrets);
+        }
+
+        /**
+         * Adds a database by the pool of an application. It takes at most two connections, and leaves no setting on
+         * them.
+         *
+         * @param schemas the schemas to show; none for all
+         */
+        public Builder database(String name, DataSource pool, String... schemas) {
+            return add(name, new TwoConnections(pool, pool, patience), List.of(schemas), text -> text);
+        }
+
+        /** @throws UnreachableException if the URI cannot be read */
+        public Builder broker(String uri) throws UnreachableException {
+            return broker(BrokerAccess.of(uri));
+        }
+
+        public Builder broker(BrokerAccess access) {
+            this.broker = access;
+            return this;
+        }
+
+        public Services build() {
+            return new Services(this);
+        }
+
+        private Builder add(String wanted, TwoConnections source, List<String> schemas, UnaryOperator<String> masking) {
+            for (var schema : schemas) StoreInspection.of(source, schema); // refuses an invalid name
+            var safe = wanted.isEmpty() ? "database" : wanted.replaceAll("[^A-Za-z0-9_-]", "_");
+            var taken = databases.stream().map(Database::name).toList();
+            var name = safe;
+            for (int i = 2; taken.contains(name); i++) name = safe + "-" + i;
+            databases.add(new Database(name, source, schemas, masking));
+            return this;
+        }
+    }
+}
