@@ -1,0 +1,5 @@
+/** The routes and models of the page Failed messages. */
+@NullMarked
+package dev.tidings.console.failed;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package dev.tidings.console.web;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The facts of one request that every template may need. */
+public final class View {
+
+    static final String NOTICE = "notice";
+    static final String TOKEN = "token";
+
+    private final Site site;
+    private final Request request;
+    private final Map<String, List<String>> query;
+    private final Instant now;
+    private @Nullable String token;
+
+    View(Site site, Request request, Map<String, List<String>> query) {
+        this.site = site;
+        this.request = request;
+        this.query = query;
+        this.now = site.context().clock().instant();
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    /** Returns whether the user has any role. Only error pages are shown to others. */
+    public boolean mayView() {
+        var user = request.user();
+        return user != null && user.has(Role.VIEWER);
+    }
+
+    public User user() {
+        return requireNonNull(request.user(), "nobody is logged in");
+    }
+
+    public boolean mayRead() {
+        return user().has(Role.READER);
+    }
+
+    public boolean mayOperate() {
+        return user().has(Role.OPERATOR);
+    }
+
+    public boolean mayLogOut() {
+        return site.has("logout");
+    }
+
+    /** Returns the names of all services, for a filter. */
+    public List<String> services() {
+        return site.context().services().names();
+    }
+
+    /** Returns a parameter of the query; empty if it is absent. */
+    public String query(String name) {
+        var values = query.get(name);
+        return values == null ? "" : values.getFirst();
+    }
+
+    /** Does the same as {@link Links#to}. */
+    public String link(String path, @Nullable Object... query) {
+        return Links.to(path, query);
+    }
+
+    /**
+     * Returns the address of this page with other parameters.
+     *
+     * @param changes names and values in turn; a null value removes the parameter
+     */
+    public String here(@Nullable Object... changes) {
+        var kept = new LinkedHashMap<>(query);
+        kept.remove(NOTICE);
+        for (int i = 0; i < changes.length; i += 2) kept.remove(String.valueOf(changes[i]));
+        var pairs = new ArrayList<@Nullable Object>();
+        kept.forEach((name, values) -> values.forEach(value -> pairs.addAll(List.of(name, value))));
+        for (var each : changes) pairs.add(each);
+        // An unknown path is a stranger's text. With the dot, it cannot name another host or scheme.
+        var path = request.path().matches("([a-z]+(/.*)?)?") ? request.path() : "./" + request.path();
+        return Links.to(path, pairs.toArray());
+    }
+
+    /** Returns the first segment of the path, which names the entry of the navigation. */
+    public String section() {
+        return request.path().split("/", 2)[0];
+    }
+
+    public String root() {
+        return request.root();
+    }
+
+    /** Returns an address that changes with the file's content. */
+    public String asset(String name) {
+        return site.assets().address(name);
+    }
+
+    /** Returns the hidden fields that each form with the method POST needs. */
+    public Map<String, String> formFields() {
+        if (token == null) token = Seals.token(user());
+        var fields = new LinkedHashMap<>(request.formFields());
+        fields.put(TOKEN, token);
+        return fields;
+    }
+
+    /** Returns the result of the action that led here, or null. */
+    public @Nullable String notice() {
+        return Seals.readNotice(user(), query(NOTICE));
+    }
+
+    Response render(String template, Object model) {
+        return Response.html(site.templates().render(template, Map.of("view", this, "model", model)));
+    }
+}
