@@ -31,12 +31,15 @@ class KilledReplayTest {
         }
         await().until(() -> rows.openTransactions() == 0);
         assertThat(rows.count("state = 'DEAD'")).isBetween(1L, MANY - 1L);
+        var audited = "select sum(count) from " + rows.schema() + ".audit where what = 'dlq replay'";
+        assertThat(parts.count(audited)).isEqualTo(rows.count("state = 'RETRY'"));
 
         var again = rows.run("dlq", "replay", "--all", "--rate", "10000");
 
         assertThat(again.exitCode()).as(again.err()).isZero();
         assertThat(rows.count("state = 'RETRY' and replays = 1")).isEqualTo(MANY);
         assertThat(rows.count("true")).isEqualTo(MANY);
+        assertThat(parts.count(audited)).isEqualTo(MANY);
     }
 
     private static Process start(Parts parts, Path directory, String... words) throws IOException {

@@ -40,15 +40,15 @@ final class OneTransaction {
 
     private long commit(Work work) throws SQLException {
         try {
-            try (var statement = connection.createStatement()) {
-                statement.execute("set transaction isolation level read committed");
-            }
+            execute("set transaction isolation level read committed");
             var lent = proxy(Connection.class, (proxy, method, arguments) -> onConnection(method, arguments));
             long result = work.with(proxy(DataSource.class, (proxy, method, arguments) -> {
                 if (method.getName().equals("getConnection")) return lent;
                 throw new UnsupportedOperationException(method.getName());
             }));
-            if (isRolledBack) throw new SQLException("a part of the change was rolled back", "40000");
+            if (isRolledBack) return refusal(result);
+            // After an error that the work has caught, the driver's commit would roll back without a word.
+            execute("select");
             connection.commit();
             return result;
         } catch (SQLException | RuntimeException | Error e) {
@@ -58,6 +58,19 @@ final class OneTransaction {
                 e.addSuppressed(another);
             }
             throw e;
+        }
+    }
+
+    /** A call may roll back and then answer that it has changed nothing. That is no failure. */
+    private long refusal(long changed) throws SQLException {
+        if (changed != 0) throw new SQLException("a part of the change was rolled back", "40000");
+        connection.rollback();
+        return 0;
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 

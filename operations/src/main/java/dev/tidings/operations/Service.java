@@ -1,10 +1,13 @@
 package dev.tidings.operations;
 
+import dev.tidings.operations.text.StorableText;
 import dev.tidings.postgres.StoreInspection;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
@@ -52,13 +55,17 @@ public final class Service {
         return store;
     }
 
-    /** Runs a query, in which {@code {schema}} stands for this service's schema. */
+    /**
+     * Runs a query, in which {@code {schema}} stands for this service's schema. An argument may be an {@link Instant}.
+     * In a text, U+FFFD replaces NUL and unpaired surrogates, as in the texts that the store has written.
+     */
     public <T> List<T> query(String sql, Row<T> row, @Nullable Object... arguments) throws SQLException {
         try (var connection = database.getConnection();
                 var statement = prepare(connection, sql, arguments);
                 var rows = statement.executeQuery()) {
             var all = new ArrayList<T>();
             while (rows.next()) all.add(row.read(rows));
+            commit(connection);
             return all;
         }
     }
@@ -67,7 +74,9 @@ public final class Service {
     public long update(String sql, @Nullable Object... arguments) throws SQLException {
         try (var connection = database.getConnection();
                 var statement = prepare(connection, sql, arguments)) {
-            return statement.executeLargeUpdate();
+            long count = statement.executeLargeUpdate();
+            commit(connection);
+            return count;
         }
     }
 
@@ -76,7 +85,12 @@ public final class Service {
         return OneTransaction.run(database, shared -> change.on(new Service(name, shared, store.schema())));
     }
 
-    /** Commits a change together with its row in the audit trail. If nothing changed, it writes no row. */
+    /**
+     * Commits a change together with its row in the audit trail. If nothing changed, it writes no row.
+     *
+     * <p>All locks last until the end, and nobody sees a part of the change before. So the change must be short, and
+     * must not wait for a service to react to it.
+     */
     public long act(Action action, Change change) throws SQLException {
         return inTransaction(bound -> {
             long count = change.on(bound);
@@ -88,7 +102,20 @@ public final class Service {
     private PreparedStatement prepare(Connection connection, String sql, @Nullable Object[] arguments)
             throws SQLException {
         var statement = connection.prepareStatement(sql.replace("{schema}", store.schema()));
-        for (int i = 0; i < arguments.length; i++) statement.setObject(i + 1, arguments[i]);
+        for (int i = 0; i < arguments.length; i++) statement.setObject(i + 1, storable(arguments[i]));
         return statement;
+    }
+
+    private static @Nullable Object storable(@Nullable Object argument) {
+        return switch (argument) {
+            case String text -> StorableText.replaced(text);
+            case Instant time -> time.atOffset(ZoneOffset.UTC);
+            case null, default -> argument;
+        };
+    }
+
+    /** An application's pool may lend connections without auto-commit. */
+    private static void commit(Connection connection) throws SQLException {
+        if (!connection.getAutoCommit()) connection.commit();
     }
 }

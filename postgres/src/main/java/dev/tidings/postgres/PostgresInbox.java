@@ -101,6 +101,8 @@ final class PostgresInbox implements Inbox {
 
     private static final String PURGE_DISCARDED = "select {schema}.unhandled_purge(?)";
 
+    private static final String FORGET_OPERATIONS = "select {schema}.operations_forget()";
+
     private static final String ADD_DAY = "select {schema}.inbox_add_day(?, ?)";
 
     private static final String TODAY = "select (clock_timestamp() at time zone 'UTC')::date";
@@ -203,6 +205,7 @@ final class PostgresInbox implements Inbox {
         if (slowest != null) forget(slowest.toInstant().minus(retention), retention);
         else beginHorizon(today.atStartOfDay(ZoneOffset.UTC).toInstant().minus(retention));
         purgeDiscarded(retention);
+        database.call(connection -> one(connection, schema.in(FORGET_OPERATIONS), Integer.class));
     }
 
     private void noteProgress(String consumer, Instant newest) throws SQLException {

@@ -65,6 +65,8 @@ public final class StoreInspection {
             "service_binding",
             "service_publication",
             "service_saga_step",
+            "job",
+            "job_letters",
             "audit");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */

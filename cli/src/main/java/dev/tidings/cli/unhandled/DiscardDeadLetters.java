@@ -3,8 +3,11 @@ package dev.tidings.cli.unhandled;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
+import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.job.Verb;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,14 +49,15 @@ final class DiscardDeadLetters implements Callable<Integer> {
     public Integer call() {
         var filter = chosen.filter(store, all);
         if (because.isBlank()) throw store.wrong("--because needs a reason.");
-        return store.with(inspected -> dryRun
-                ? Counted.print(store, inspected, filter, "would be discarded", json)
-                : discard(inspected, filter));
+        return store.withService(service -> dryRun
+                ? Counted.print(store, service.store(), filter, "would be discarded", json)
+                : discard(service, filter));
     }
 
-    private int discard(StoreInspection inspected, UnhandledFilter filter) {
-        long count = inspected.deadLetters().discard(filter, because);
+    private int discard(Service service, UnhandledFilter filter) throws SQLException, InterruptedException {
+        var job = BulkChange.run(store, service, Verb.DISCARD, filter, because, ReplayPace.DEFAULT);
+        long count = job.progress().changed();
         store.print(json ? JsonText.indented(Json.result("discarded", count)) : "Discarded: " + count + ".");
-        return Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE;
+        return BulkChange.exit(store, job, Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE);
     }
 }

@@ -8,13 +8,17 @@ import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.text.SavedText;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.failed.BodyText;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.job.Job;
+import dev.tidings.operations.job.Selection;
+import dev.tidings.operations.job.Verb;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -80,9 +84,9 @@ final class ReplayDeadLetters implements Callable<Integer> {
         var edited = body == null ? null : body(body);
         if (edited != null && !isOneNumber(filter))
             throw store.wrong("--body needs the number of one message, and no other filter.");
-        return store.with(inspected -> {
-            if (dryRun) return Counted.print(store, inspected, filter, "would be replayed", json);
-            return edited == null ? replay(inspected, filter, pace) : replay(inspected, filter, edited);
+        return store.withService(service -> {
+            if (dryRun) return Counted.print(store, service.store(), filter, "would be replayed", json);
+            return edited == null ? replay(service, filter, pace) : replay(service, filter, edited);
         });
     }
 
@@ -115,23 +119,27 @@ final class ReplayDeadLetters implements Callable<Integer> {
         }
     }
 
-    private int replay(StoreInspection inspected, UnhandledFilter filter, String text) {
+    private int replay(Service service, UnhandledFilter filter, String text) throws SQLException {
         long id = requireNonNull(filter.ids()).iterator().next();
-        var found = inspected.deadLetters().find(id);
+        var found = service.store().deadLetters().find(id);
         if (found.isEmpty()) return report(0, 0, false, filter);
         try {
-            boolean done = inspected
-                    .deadLetters()
-                    .replay(id, BodyText.body(text, found.get().properties()));
-            return report(done ? 1 : 0, 0, false, filter);
+            var edited = BodyText.body(text, found.get().properties());
+            var action = store.action(Verb.REPLAY.command(), Selection.inWords(filter) + ", with an edited body", "");
+            long count =
+                    service.act(action, bound -> bound.store().deadLetters().replay(id, edited) ? 1 : 0);
+            return report(count, 0, false, filter);
         } catch (IllegalArgumentException e) {
             throw store.wrong("--body: " + body + " cannot be replayed: " + e.getMessage());
         }
     }
 
-    private int replay(StoreInspection inspected, UnhandledFilter filter, ReplayPace pace) throws InterruptedException {
-        var replayed = inspected.deadLetters().replay(filter, pace);
-        return report(replayed.count(), replayed.failedAgain(), replayed.stopped(), filter);
+    private int replay(Service service, UnhandledFilter filter, ReplayPace pace)
+            throws SQLException, InterruptedException {
+        var job = BulkChange.run(store, service, Verb.REPLAY, filter, "", pace);
+        var progress = job.progress();
+        int exit = report(progress.changed(), progress.failedAgain(), job.state() == Job.State.STOPPED, filter);
+        return BulkChange.exit(store, job, exit);
     }
 
     private int report(long count, long failed, boolean stopped, UnhandledFilter filter) {

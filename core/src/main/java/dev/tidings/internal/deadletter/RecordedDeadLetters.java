@@ -20,7 +20,7 @@ import java.util.function.Function;
 /** Lists, replays and discards the dead letters of a store, in short transactions. Thread-safe. */
 public final class RecordedDeadLetters implements DeadLetters {
 
-    private static final int DISCARDS_IN_ONE = 500;
+    public static final int DISCARDS_IN_ONE = 500;
 
     private final DeadLetterRecords records;
     private final Function<CorrectedBody, byte[]> toStore;
@@ -39,6 +39,11 @@ public final class RecordedDeadLetters implements DeadLetters {
         return letters instanceof RecordedDeadLetters recorded
                 ? new RecordedDeadLetters(recorded.records, format::encrypted)
                 : letters;
+    }
+
+    /** Returns the single steps behind a store's dead letters, for a caller that keeps the progress itself. */
+    public static DeadLetterRecords recordsOf(DeadLetters letters) {
+        return ((RecordedDeadLetters) letters).records;
     }
 
     @Override
@@ -102,11 +107,11 @@ public final class RecordedDeadLetters implements DeadLetters {
      * Returns how many messages one step replays. There are ten steps a second, and short transactions allow 500
      * messages at most.
      */
-    static int step(ReplayPace pace) {
+    public static int step(ReplayPace pace) {
         return Math.clamp(pace.perSecond() / 10, 1, 500);
     }
 
-    static boolean isTooMuch(long failed, long replayed, ReplayPace pace) {
+    public static boolean isTooMuch(long failed, long replayed, ReplayPace pace) {
         return failed > pace.stopAbove() * replayed;
     }
 

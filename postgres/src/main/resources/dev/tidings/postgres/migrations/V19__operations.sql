@@ -1,17 +1,106 @@
 -- What operators do, and what services tell them about themselves.
 
--- A row commits with the change that it records. It holds no body of a message.
+-- A row commits with the change that it records. It holds no body of a message. The key begins with the time, so the
+-- trails of several services merge, and a sequence that is behind after a move of the database does no harm.
 create table audit (
-    id    bigint      generated always as identity primary key,
+    id    bigint      generated always as identity,
     at    timestamptz not null default clock_timestamp(),
     who   text        not null,
     what  text        not null,
     about text        not null,
     why   text        not null,
-    count bigint      not null
+    -- A job raises the count of its row with each step.
+    count bigint      not null,
+    job   uuid,
+    primary key (at, id)
 );
 
--- SECTION jobs (replace this line)
+create index audit_who on audit (who, at, id);
+create index audit_what on audit (what, at, id);
+create index audit_job on audit (job) where job is not null;
+
+-- A replay or a discard of many dead letters. Each step locks this row, and commits its progress with its change.
+create table job (
+    id             uuid        primary key,
+    verb           text        not null check (verb in ('REPLAY', 'DISCARD')),
+    -- COUNTING: collects its letters. COUNTED: waits for a person's consent. STOPPED: a person may continue it.
+    state          text        not null check (state in ('COUNTING', 'COUNTED', 'RUNNING', 'STOPPED', 'DONE', 'CANCELLED')),
+    -- True if a command of the command line runs the steps. The job then ends with that command.
+    attended       boolean     not null,
+    -- The selection, in words and as conditions. Null is no condition.
+    about          text        not null,
+    ids            bigint[],
+    queue          text,
+    type           text,
+    subject        text,
+    reason         text,
+    exception      text,
+    older_than_ms  bigint,
+    younger_than_ms bigint,
+    -- The job leaves alone each letter that has failed after this time. Ages count from it.
+    as_of          timestamptz not null default clock_timestamp(),
+    -- The last id that the count has looked at, and what it has found.
+    counted_to     bigint      not null default 0,
+    total          bigint      not null default 0,
+    queues         text[]      not null default '{}',
+    who            text        not null,
+    why            text        not null default '',
+    per_second     int         not null,
+    stop_above     float8      not null,
+    -- Places in the set. The job has passed the letters before taken; those before settled have an outcome.
+    taken          bigint      not null default 0,
+    settled        bigint      not null default 0,
+    changed        bigint      not null default 0,
+    failed         bigint      not null default 0,
+    -- The value in unhandled.replay. A job that continues begins a new run, and only that run can stop it again.
+    run            uuid        not null default gen_random_uuid(),
+    changed_before bigint      not null default 0,
+    failed_before  bigint      not null default 0,
+    on_trial       boolean     not null default true,
+    -- The replayed letter for whose outcome the job waits.
+    waits_for      bigint,
+    -- The reason of a stop; the last error of a step; the number of steps that have failed in a row.
+    stop           text,
+    error          text,
+    errors         int         not null default 0,
+    started_at     timestamptz,
+    run_at         timestamptz,
+    moved_at       timestamptz not null default clock_timestamp(),
+    due_at         timestamptz not null default clock_timestamp()
+) with (fillfactor = 50);
+
+-- Neither index has a column that a step changes, so steps add no entries.
+create index job_active on job (id) where state in ('COUNTING', 'RUNNING') and not attended;
+create index job_started on job (started_at, id) where started_at is not null;
+
+-- The frozen set of a job: ids of unhandled in rising order, some thousands in a row. place is that of the first id.
+create table job_letters (
+    job   uuid     not null references job on delete cascade,
+    place bigint   not null,
+    ids   bigint[] not null,
+    primary key (job, place)
+);
+
+-- Deletes some old rows, and returns their number: counts that nobody has confirmed after an hour, jobs after 90 days
+-- without a step, and the audit trail after 400 days.
+create function operations_forget() returns int
+    language plpgsql volatile set search_path from current set jit = off as $$
+declare
+    -- A variable, because a comparison with a volatile function cannot use an index.
+    by_now constant timestamptz := clock_timestamp();
+    jobs int;
+    entries int;
+begin
+    delete from job where id = any(array(
+        select j.id from job j
+         where j.moved_at < by_now - case when j.started_at is null then interval '1 hour' else interval '90 days' end
+         limit 100 for update skip locked));
+    get diagnostics jobs = row_count;
+    delete from audit where ctid = any(array(
+        select a.ctid from audit a where a.at < by_now - interval '400 days' order by a.at limit 10000 for update skip locked));
+    get diagnostics entries = row_count;
+    return jobs + entries;
+end $$;
 
 -- END
 -- What the services of this schema consist of. Each running instance writes its rows at its start and renews seen_at
@@ -245,5 +334,36 @@ $$;
 -- SECTION story (replace this line)
 
 -- END
+
+-- Roles that got their rights by "grant on all tables" have none on new tables. So that their commands keep working, a
+-- role that may read unhandled may read the new tables, and one that may change it may change them. A role that may
+-- change anything on a person's behalf may add to the audit trail.
+do $$
+declare
+    new_tables constant text := 'audit, job, job_letters, instance_trouble, '
+                                'service_queue, service_binding, service_publication, service_saga_step';
+    new_functions constant text := 'operations_forget, troubles';
+    statement text;
+begin
+    for statement in
+        select distinct format(needed.statement, new_tables,
+                               case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
+          from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a,
+               lateral (select case
+                   when c.relname = 'unhandled' and a.privilege_type = 'SELECT' then 'grant select on %1$s to %2$s'
+                   when a.privilege_type not in ('INSERT', 'UPDATE', 'DELETE') then null
+                   when c.relname = 'unhandled' then 'grant insert, update, delete on %1$s to %2$s'
+                   else 'grant insert on audit to %2$s' end) needed (statement)
+         where c.oid = any(array['unhandled', 'saga', 'subscription_pause', 'event_projection', 'event_parked',
+                                 'personal_key', 'announcement', 'outbox', 'scheduled']::regclass[])
+           and a.grantee <> quote_ident(current_user)::regrole and needed.statement is not null
+        union
+        select format('grant execute on function %s to %s', new_functions, a.grantee::regrole)
+          from pg_proc p, aclexplode(p.proacl) a
+         where p.oid = 'unhandled_purge(bigint)'::regprocedure and a.grantee <> 0
+    loop
+        execute statement;
+    end loop;
+end $$;
 
 create or replace function store_version() returns int language sql immutable as 'select 19';

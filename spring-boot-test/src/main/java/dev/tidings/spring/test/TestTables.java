@@ -32,6 +32,9 @@ final class TestTables {
             "event_tag",
             "event_state",
             "event_parked",
+            "job_letters",
+            "job",
+            "audit",
             "personal_key");
 
     /** One statement has one snapshot, so it cannot miss work that moves between tables. Failures have a key. */

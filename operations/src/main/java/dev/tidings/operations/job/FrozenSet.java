@@ -1,0 +1,116 @@
+package dev.tidings.operations.job;
+
+import dev.tidings.operations.Service;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ids that a job has counted. A bound on ids or on time would not do: a letter with a lower id and an earlier time
+ * can commit after the count. Places begin at 0. The caller holds the lock on the job.
+ */
+final class FrozenSet {
+
+    /** The dead letters that one step of the count looks at, and so the ids in one row at most. */
+    static final int PAGE = 5_000;
+
+    /**
+     * Looks at one page of dead letters, however few of them match, and adds those that do. The conditions are those
+     * of {@code UnhandledFilter}.
+     */
+    private static final String COUNT = """
+        with j as materialized (select * from {schema}.job where id = ?),
+             page as materialized ({page}),
+             found as (
+                 select array_agg(u.id order by u.id) as ids, count(*) as size, array_agg(distinct u.queue) as queues
+                   from page u, j
+                  where u.state = 'DEAD' and u.last_failure <= j.as_of - coalesce(j.older_than_ms, 0) * interval '1 ms'
+                    and (j.younger_than_ms is null or u.last_failure > j.as_of - j.younger_than_ms * interval '1 ms')
+                    and (j.queue is null or u.queue = j.queue) and (j.type is null or u.type = j.type)
+                    and (j.subject is null or u.subject = j.subject) and (j.reason is null or u.reason = j.reason)
+                    and (j.exception is null or u.exception = j.exception
+                         or right(u.exception, length(j.exception) + 1) = '.' || j.exception and strpos(j.exception, '.') = 0)),
+             kept as (insert into {schema}.job_letters select j.id, j.total, f.ids from j, found f where f.size > 0)
+        update {schema}.job
+           set total = total + f.size, counted_to = coalesce((select max(id) from page), counted_to),
+               queues = array(select distinct q from unnest(job.queues || f.queues) q order by q limit 100),
+               state = case when (select count(*) from page) < {size} then 'COUNTED' else state end,
+               moved_at = clock_timestamp(), due_at = clock_timestamp(), errors = 0, error = null
+          from found f where job.id = (select id from j)""".replace("{size}", String.valueOf(PAGE));
+
+    private static final String COUNT_BY_FILTER = COUNT.replace("{page}", """
+        select id, state, queue, type, subject, reason, exception, last_failure from {schema}.unhandled
+         where state = 'DEAD' and id > (select counted_to from j) order by id limit\s""" + PAGE);
+
+    private static final String COUNT_BY_IDS = COUNT.replace("{page}", """
+        select chosen.id, u.state, u.queue, u.type, u.subject, u.reason, u.exception, u.last_failure
+          from (select i as id from j, unnest(j.ids) i where i > j.counted_to order by i limit {size}) chosen
+               left join lateral (select * from {schema}.unhandled where id = chosen.id limit 1) u on true""".replace("{size}", String.valueOf(PAGE)));
+
+    /** Selects ids from a place on. The slice ends with its row, so it may be shorter than asked for. */
+    private static final String SLICE = """
+        select unnest(slice) from (
+            select ids[(?::bigint - place + 1)::int : (?::bigint - place)::int] as slice from {schema}.job_letters
+             where job = ? and place <= ? order by place desc limit 1) piece""";
+
+    /**
+     * Selects the first replayed letter whose attempt has not ended. A letter behind an earlier one of its subject does
+     * not count, because it may wait for a person. Each look-up uses the key alone, whatever the statistics say.
+     */
+    private static final String FIRST_OPEN = """
+        select given.id from unnest(?::bigint[]) given (id),
+               lateral (select * from {schema}.unhandled where id = given.id limit 1) u
+         where u.state = 'RETRY' and u.ended = 0 and u.replay is not null
+           and (u.leads or not u.blocks or (
+                   select before.id from {schema}.unhandled before
+                    where before.queue = u.queue and before.subject = u.subject and before.blocks
+                      and before.state <> 'DISCARDED' and before.id < u.id
+                    order by before.id desc limit 1) is null)
+         limit 1""";
+
+    private static final String FIRST_BLOCKING = """
+        select given.id from unnest(?::bigint[]) given (id),
+               lateral (select blocks from {schema}.unhandled where id = given.id limit 1) u
+         where u.blocks limit 1""";
+
+    private final Service service;
+    private final UUID job;
+
+    FrozenSet(Service service, UUID job) {
+        this.service = service;
+        this.job = job;
+    }
+
+    void countNextPage(boolean byIds) throws SQLException {
+        service.update(byIds ? COUNT_BY_IDS : COUNT_BY_FILTER, job);
+    }
+
+    /** Returns 1 to {@code most} ids, from a place within the set. */
+    List<Long> slice(long place, long most) throws SQLException {
+        var ids = service.query(SLICE, row -> row.getLong(1), place, place + Math.min(most, PAGE), job, place);
+        if (ids.isEmpty()) throw new SQLException("the table job_letters lacks the letters of job " + job, "P0002");
+        return ids;
+    }
+
+    @Nullable
+    Long firstWithoutOutcome(List<Long> ids) throws SQLException {
+        return first(FIRST_OPEN, ids);
+    }
+
+    /** Returns the ids up to the first letter that blocks its subject, and that letter. */
+    List<Long> upToFirstBlocking(List<Long> ids) throws SQLException {
+        var blocking = first(FIRST_BLOCKING, ids);
+        return blocking == null ? ids : ids.subList(0, ids.indexOf(blocking) + 1);
+    }
+
+    void delete() throws SQLException {
+        service.update("delete from {schema}.job_letters where job = ?", job);
+    }
+
+    private @Nullable Long first(String sql, List<Long> ids) throws SQLException {
+        Object array = ids.stream().mapToLong(Long::longValue).toArray();
+        var found = service.query(sql, row -> row.getLong(1), array);
+        return found.isEmpty() ? null : found.getFirst();
+    }
+}
