@@ -23,14 +23,20 @@ import org.junit.jupiter.api.Test;
 @Tag("faults")
 class ShortDatabaseRunTest {
 
-    private static final BenchPlan SHORT = new BenchPlan(1, 1, 20_000, 2);
+    /** One turn shows that a second one can follow. More would only improve figures that no test reads. */
+    private static final int WARM_UP = 1;
+
+    /** This scenario fails if a turn completes no order, which a cold JVM on a busy machine may do. */
+    private static final int WARM_UP_OF_SAGAS = 2;
+
+    private static final BenchPlan SHORT = new BenchPlan(1, 1, 20_000, 2).warmedAtMost(WARM_UP);
 
     /** One of the libraries polls every two seconds. */
     private static final double LONGER_THAN_A_POLL = 2;
 
     @Test
     void rows_of_all_outboxes_go() throws Exception {
-        var outcome = only(ShortRuns.untilEachHasMessages(new OutboxRate(), LONGER_THAN_A_POLL));
+        var outcome = only(ShortRuns.untilEachHasMessages(new OutboxRate(), LONGER_THAN_A_POLL, WARM_UP));
 
         assertThat(outcome.explanation()).contains("fsync=on", "synchronous_commit=on", "takes");
         assertThat(contenders(outcome))
@@ -46,7 +52,7 @@ class ShortDatabaseRunTest {
 
     @Test
     void all_event_stores_append_and_read() throws Exception {
-        var outcomes = ShortRuns.untilEachHasMessages(new EventAppends(), 1);
+        var outcomes = ShortRuns.untilEachHasMessages(new EventAppends(), 1, WARM_UP);
 
         assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
             assertThat(contenders(outcome))
@@ -59,7 +65,7 @@ class ShortDatabaseRunTest {
     @Test
     @Tag("pgbench")
     void messages_are_handled_once_beside_pgbench() throws Exception {
-        var outcome = only(ShortRuns.untilEachHasMessages(new Once(), 1));
+        var outcome = only(ShortRuns.untilEachHasMessages(new Once(), 1, WARM_UP));
 
         assertThat(contenders(outcome)).containsExactly("pgbench", "Tidings", "Tidings, batched(50)");
         assertThat(rounds(outcome))
@@ -68,7 +74,7 @@ class ShortDatabaseRunTest {
 
     @Test
     void orders_are_completed_by_a_saga_and_by_hand() throws Exception {
-        var outcome = only(ShortRuns.untilEachHasMessages(new SagaTime(), 2));
+        var outcome = only(ShortRuns.untilEachHasMessages(new SagaTime(), 2, WARM_UP_OF_SAGAS));
 
         assertThat(outcome.compared()).isEqualTo(ScenarioResult.Compared.TIME);
         assertThat(contenders(outcome)).containsExactly("saga", "by hand", "Eventuate, no broker");
@@ -85,7 +91,7 @@ class ShortDatabaseRunTest {
 
     @Test
     void slow_transactions_reach_their_handlers() throws Exception {
-        var outcome = only(new OutboxLatency().run(new BenchPlan(2, 1)));
+        var outcome = only(new OutboxLatency().run(new BenchPlan(2, 1).warmedAtMost(WARM_UP)));
 
         assertThat(rounds(outcome)).singleElement().satisfies(round -> {
             assertThat(round.messages()).isEqualTo(1_000);

@@ -14,11 +14,16 @@ final class ShortRuns {
 
     /** Runs one round, again with longer turns while a contender has no message. Returns the last run. */
     static List<ScenarioResult> untilEachHasMessages(Scenario scenario, double seconds) throws Exception {
-        var outcomes = scenario.run(new BenchPlan(seconds, 1));
+        return untilEachHasMessages(scenario, seconds, new BenchPlan(seconds, 1).mostWarmUp());
+    }
+
+    /** Does the same after at most so many turns of warm-up. */
+    static List<ScenarioResult> untilEachHasMessages(Scenario scenario, double seconds, int warmUp) throws Exception {
+        var outcomes = scenario.run(new BenchPlan(seconds, 1).warmedAtMost(warmUp));
         boolean passed = outcomes.stream()
                 .flatMap(outcome -> outcome.series().stream())
                 .flatMap(series -> series.rounds().stream())
                 .allMatch(round -> round.messages() > 0);
-        return passed || seconds >= MOST_SECONDS ? outcomes : untilEachHasMessages(scenario, seconds * 2);
+        return passed || seconds >= MOST_SECONDS ? outcomes : untilEachHasMessages(scenario, seconds * 2, warmUp);
     }
 }

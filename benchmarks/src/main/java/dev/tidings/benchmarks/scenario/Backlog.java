@@ -32,7 +32,7 @@ public final class Backlog implements Scenario {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open();
                 var worker = WorkerProcess.start(Library.OUTBOX, database.place(stage.uri()))) {
-            for (int i = 1; i <= WARM_UP; i++) {
+            for (int i = 1; i <= Math.min(WARM_UP, plan.mostWarmUp()); i++) {
                 drain(SMALL, worker, database, stage);
                 ProgressLine.warmUp(this, Library.OUTBOX.label(), i, Double.NaN);
             }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param database the database to use; null for a private one
  * @param keys number of keys that the inbox already has in the scenario once
  * @param previous class path of an earlier release to compare with; empty for none
+ * @param mostWarmUp the most turns of one contender that do not count
  */
 public record BenchPlan(
         double seconds,
@@ -20,10 +21,13 @@ public record BenchPlan(
         double heldSeconds,
         @Nullable Place database,
         int keys,
-        String previous) {
+        String previous,
+        int mostWarmUp) {
 
     public static final int USUAL_BACKLOG = 1_000_000;
     public static final double USUAL_HELD_SECONDS = 120;
+
+    private static final int USUAL_MOST_WARM_UP = 10;
 
     /** The name of the earlier release in results. */
     static final String PREVIOUS = "previous release";
@@ -38,11 +42,27 @@ public record BenchPlan(
             throw new IllegalArgumentException("held must be more than 0: " + heldSeconds);
     }
 
+    public BenchPlan(
+            double seconds,
+            int rounds,
+            int backlog,
+            double heldSeconds,
+            @Nullable Place database,
+            int keys,
+            String previous) {
+        this(seconds, rounds, backlog, heldSeconds, database, keys, previous, USUAL_MOST_WARM_UP);
+    }
+
     public BenchPlan(double seconds, int rounds) {
         this(seconds, rounds, USUAL_BACKLOG, USUAL_HELD_SECONDS);
     }
 
     public BenchPlan(double seconds, int rounds, int backlog, double heldSeconds) {
         this(seconds, rounds, backlog, heldSeconds, null, 0, "");
+    }
+
+    /** Returns this plan with a shorter warm-up, for a run whose figures nobody reads. */
+    public BenchPlan warmedAtMost(int turns) {
+        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, previous, turns);
     }
 }

@@ -45,7 +45,7 @@ public final class HeldSnapshot implements Scenario {
                 var worker = WorkerProcess.start(Library.OUTBOX, database.place(stage.uri()))) {
             var bursts = new Bursts(this, plan, worker, database, stage);
             worker.consume();
-            for (int i = 1; i <= WARM_UP; i++) bursts.one();
+            for (int i = 1; i <= Math.min(WARM_UP, plan.mostWarmUp()); i++) bursts.one();
             database.tidy("tidings.outbox");
             var begin = new ArrayList<Measurement>();
             var end = new ArrayList<Measurement>();

@@ -10,7 +10,6 @@ import java.util.List;
 public final class Rounds {
 
     private static final int LEAST_WARM_UP = 2;
-    private static final int MOST_WARM_UP = 10;
 
     /**
      * While the JIT compiler works, the CPU cost of a message falls. A competitor is warm when the change is below this
@@ -42,7 +41,7 @@ public final class Rounds {
      * releases differ.
      */
     static Rounds fullyWarmed(Scenario scenario, BenchPlan plan) {
-        return new Rounds(scenario, plan, MOST_WARM_UP);
+        return new Rounds(scenario, plan, plan.mostWarmUp());
     }
 
     /** A contender with its name and settings for the report. */
@@ -72,7 +71,7 @@ public final class Rounds {
 
     private void warmUp(Competitor competitor) throws Exception {
         double before = Double.MAX_VALUE;
-        for (int turn = 1; turn <= MOST_WARM_UP; turn++) {
+        for (int turn = 1; turn <= plan.mostWarmUp(); turn++) {
             double cost = competitor.turn().take().cpuPerMessage();
             ProgressLine.warmUp(scenario, competitor.name(), turn, cost);
             if (turn >= leastWarmUp && !(cost < before * (1 - SETTLED))) return;
