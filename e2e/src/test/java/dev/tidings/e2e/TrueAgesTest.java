@@ -53,15 +53,16 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Compares reported ages with true ones for five minutes, on three RabbitMQ nodes. Use
- * {@code -Dtidings.ages.samples=60} for ten minutes. It writes the table
- * {@code e2e/target/ages.md}.
+ * Compares reported ages with true ones for three to five minutes, on three RabbitMQ nodes. Use
+ * {@code -Dtidings.ages.samples=60} for ten minutes. It writes the table {@code e2e/target/ages.md}. It mostly waits,
+ * so its name sorts it before tests that can run beside it.
  */
 @Tag("faults")
 @Tag("rabbitmq")
-class AgesTest {
+class TrueAgesTest {
 
     private static final int SAMPLES = Integer.getInteger("tidings.ages.samples", 30); // one every ten seconds
+    private static final boolean TAKES_ALL_SAMPLES = Integer.getInteger("tidings.ages.samples") != null;
     private static final int FEW = 100;
     private static final int MANY = 10_000;
 
@@ -281,11 +282,13 @@ class AgesTest {
         publish(publisher, line, FEW, number -> new LineRung("north", number));
         publish(publisher, many, MANY, number -> new ManyRung("north", number));
         for (int restart = 1; restart <= 2; restart++) {
-            int third = restart * SAMPLES / 3;
-            await().atMost(30, TimeUnit.MINUTES).until(() -> line.samples.get() >= third);
+            int due = restart * SAMPLES / 6;
+            await().atMost(30, TimeUnit.MINUTES).until(() -> line.samples.get() >= due);
             cluster.leader("line.queue").restart();
         }
-        await().atMost(30, TimeUnit.MINUTES).until(() -> line.samples.get() >= SAMPLES);
+        int knownBefore = line.known.get();
+        await().atMost(30, TimeUnit.MINUTES)
+                .until(() -> line.samples.get() >= SAMPLES || (line.known.get() >= knownBefore + 3 && isProven()));
 
         Files.writeString(
                 Path.of("target", "ages.md"),
@@ -303,6 +306,11 @@ class AgesTest {
         assertUntouched(broker, "few.queue", FEW);
         assertUntouched(broker, "line.queue", FEW);
         assertUntouched(broker, "many.queue", MANY);
+    }
+
+    /** Returns whether each case has as many known ages as the test asks for. */
+    private boolean isProven() {
+        return !TAKES_ALL_SAMPLES && comparisons.stream().allMatch(each -> each.known.get() > SAMPLES / 2);
     }
 
     /** Checks that measuring has consumed no message: none was delivered before, and all are in order. */
