@@ -48,7 +48,9 @@ final class QueueMeters {
 
     QueueMeters(MeterRegistry registry, String queue) {
         this.registry = registry;
-        this.tags = Tags.of(MetricNames.SYSTEM, MetricNames.RABBITMQ, MetricNames.DESTINATION, queue);
+        // All meters here have the same operation, because PromQL divides only series whose labels are equal.
+        this.tags = Tags.of(MetricNames.SYSTEM, MetricNames.RABBITMQ, MetricNames.DESTINATION, queue)
+                .and(MetricNames.OPERATION_NAME, "process");
         this.consumed = counter(MetricNames.CONSUMED_MESSAGES, "Messages that the broker delivered");
         this.duplicates = counter(MetricNames.DUPLICATES, "Duplicates of messages that had taken effect");
         this.retries = counter(MetricNames.RETRIES, "Failed messages that were stored for a later attempt");

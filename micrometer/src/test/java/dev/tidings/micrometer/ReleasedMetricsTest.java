@@ -1,5 +1,6 @@
 package dev.tidings.micrometer;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.BrokerStatus;
@@ -17,6 +18,7 @@ import dev.tidings.spi.store.Backlog;
 import dev.tidings.testkit.internal.compatibility.Surface;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,6 +49,24 @@ class ReleasedMetricsTest {
             for (var tag : id.getTags()) surface.add(id.getName(), tag.getKey() + "=" + tag.getValue());
         });
         surface.assertKeepsReleases();
+    }
+
+    /** A query such as {@code rate(tidings_retries_total[5m]) / rate(messaging_client_consumed_messages_total[5m])}. */
+    @Test
+    void the_meters_of_a_queue_name_their_operation_and_still_have_equal_labels() {
+        handleAnEvent();
+
+        var labels = registry.get(MetricNames.CONSUMED_MESSAGES).meter().getId().getTags();
+        assertThat(labels).contains(Tag.of("messaging.operation.name", "process"));
+        for (var name : List.of(
+                MetricNames.RETRIES,
+                MetricNames.DUPLICATES,
+                MetricNames.CRITICAL_TIME,
+                MetricNames.DEAD_LETTERS,
+                MetricNames.PROCESS_DURATION))
+            assertThat(registry.get(name).meter().getId().getTags())
+                    .filteredOn(tag -> !List.of("reason", "error.type").contains(tag.getKey()))
+                    .isEqualTo(labels);
     }
 
     private void handleAnEvent() {

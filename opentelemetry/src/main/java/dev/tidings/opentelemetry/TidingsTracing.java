@@ -45,8 +45,11 @@ import org.jspecify.annotations.Nullable;
 public final class TidingsTracing implements MessageTracing {
 
     private static final String SYSTEM = "messaging.system";
+    private static final String OPERATION_NAME = "messaging.operation.name";
     private static final String OPERATION_TYPE = "messaging.operation.type";
     private static final String DESTINATION = "messaging.destination.name";
+    private static final String TEMPORARY = "messaging.destination.temporary";
+    private static final String ROUTING_KEY = "messaging.rabbitmq.destination.routing_key";
     private static final String MESSAGE_ID = "messaging.message.id";
     private static final String CONVERSATION_ID = "messaging.message.conversation_id";
     private static final String BATCH_SIZE = "messaging.batch.message_count";
@@ -63,10 +66,21 @@ public final class TidingsTracing implements MessageTracing {
         return new TidingsTracing(openTelemetry.getTracer("dev.tidings"));
     }
 
-    /** Starts a span. Sets attributes only if it is recorded, because they cost more than the span. */
     private Span begin(SpanBuilder builder, String operation) {
+        return begin(builder, operation, operation);
+    }
+
+    /**
+     * Starts a span. Sets attributes only if it is recorded, because they cost more than the span.
+     *
+     * @param operation the beginning of the span's name
+     */
+    private Span begin(SpanBuilder builder, String operation, String type) {
         var span = builder.startSpan();
-        if (span.isRecording()) span.setAttribute(SYSTEM, "rabbitmq").setAttribute(OPERATION_TYPE, operation);
+        if (span.isRecording())
+            span.setAttribute(SYSTEM, "rabbitmq")
+                    .setAttribute(OPERATION_NAME, operation)
+                    .setAttribute(OPERATION_TYPE, type);
         return span;
     }
 
@@ -79,7 +93,7 @@ public final class TidingsTracing implements MessageTracing {
         if (parent.isValid() && !parent.isSampled()) return TraceParent.write(parent, chain);
         var builder = tracer.spanBuilder("create " + type).setSpanKind(SpanKind.PRODUCER);
         var span = begin(parent.isValid() ? builder.setParent(contextOf(parent)) : builder.setNoParent(), "create");
-        if (span.isRecording()) span.setAttribute(MESSAGE_ID, id);
+        if (span.isRecording()) identify(span, id, chain.id());
         span.end();
         return TraceParent.write(span.getSpanContext(), chain);
     }
@@ -93,6 +107,11 @@ public final class TidingsTracing implements MessageTracing {
     @Override
     public MessageInterceptor baggageInterceptor() {
         return new BaggageBridge();
+    }
+
+    private static Span identify(Span span, @Nullable String id, @Nullable String correlationId) {
+        if (id != null) span.setAttribute(MESSAGE_ID, id);
+        return correlationId == null ? span : span.setAttribute(CONVERSATION_ID, correlationId);
     }
 
     private static Context contextOf(SpanContext span) {
@@ -120,9 +139,13 @@ public final class TidingsTracing implements MessageTracing {
                 tracer.spanBuilder("send " + (isTemporary ? "(temporary)" : destination))
                         .setSpanKind(SpanKind.CLIENT)
                         .setParent(contextOf(created))
+                        .addLink(created)
                         .setStartTimestamp(end.minus(took)),
                 "send");
         span.setAttribute(DESTINATION, destination);
+        identify(span, message.properties().messageId(), message.properties().correlationId());
+        if (!message.routingKey().isEmpty()) span.setAttribute(ROUTING_KEY, message.routingKey());
+        if (isTemporary) span.setAttribute(TEMPORARY, true);
         if (!(outcome instanceof PublishOutcome.Confirmed || outcome instanceof PublishOutcome.Unroutable))
             span.setAttribute(ERROR_TYPE, outcome.getClass().getSimpleName());
         span.end(end);
@@ -151,6 +174,7 @@ public final class TidingsTracing implements MessageTracing {
             var created = spanOf(first);
             if (created.isValid()) builder.setParent(contextOf(created));
             else builder.setNoParent();
+            if (created.isSampled()) builder.addLink(created);
         } else {
             builder.setNoParent();
             for (var message : messages) builder.addLink(spanOf(message));
@@ -159,8 +183,7 @@ public final class TidingsTracing implements MessageTracing {
         if (!span.isRecording()) return span;
         span.setAttribute(DESTINATION, handled.queue()).setAttribute(ATTEMPT, handled.attempt());
         if (messages.size() > 1) return span.setAttribute(BATCH_SIZE, messages.size());
-        span.setAttribute(MESSAGE_ID, first.id());
-        return first.correlationId() == null ? span : span.setAttribute(CONVERSATION_ID, first.correlationId());
+        return identify(span, first.id(), first.correlationId());
     }
 
     /** Marks the trace as failed if the message became a dead letter. */
@@ -173,6 +196,7 @@ public final class TidingsTracing implements MessageTracing {
                         tracer.spanBuilder("dead letter " + message.queue())
                                 .setSpanKind(SpanKind.CONSUMER)
                                 .setParent(contextOf(created)),
+                        "dead letter",
                         "settle")
                 .setAttribute(DESTINATION, message.queue())
                 .setAttribute(ERROR_TYPE, failure.exception() == null ? failure.reason() : failure.exception())

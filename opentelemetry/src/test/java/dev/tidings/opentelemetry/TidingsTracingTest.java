@@ -1,6 +1,7 @@
 package dev.tidings.opentelemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
@@ -16,10 +17,12 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +108,45 @@ class TidingsTracingTest {
 
         assertThat(span("send (temporary)").getTraceId())
                 .isEqualTo(span("create bell.count").getTraceId());
+        assertThat(span("send (temporary)")
+                        .getAttributes()
+                        .get(AttributeKey.booleanKey("messaging.destination.temporary")))
+                .isTrue();
+    }
+
+    @Test
+    void spans_have_the_attributes_and_links_of_the_conventions() {
+        start(Subscription.of("tower.queue").retry(Backoff.none()).on(BellRung.class, (message, tx) -> {
+            throw new IllegalStateException("the rope is torn");
+        }));
+
+        var id = tidings.publisher().publish(new BellRung("north")).id();
+
+        var created = span("create bell.rung");
+        var sent = span("send bell.events:bell.rung");
+        var processed = span("process tower.queue");
+        assertThat(List.of(created, sent, processed, span("dead letter tower.queue")))
+                .extracting(
+                        span -> text(span, "system"),
+                        span -> text(span, "operation.name"),
+                        span -> text(span, "operation.type"))
+                .containsExactly(
+                        tuple("rabbitmq", "create", "create"),
+                        tuple("rabbitmq", "send", "send"),
+                        tuple("rabbitmq", "process", "process"),
+                        tuple("rabbitmq", "dead letter", "settle"));
+        assertThat(List.of(created, sent, processed))
+                .extracting(span -> text(span, "message.id"), span -> text(span, "message.conversation_id"))
+                .containsOnly(tuple(id, id));
+        assertThat(text(sent, "rabbitmq.destination.routing_key")).isEqualTo("bell.rung");
+        for (var span : List.of(sent, processed))
+            assertThat(span.getLinks())
+                    .extracting(link -> link.getSpanContext().getSpanId())
+                    .containsExactly(created.getSpanId());
+    }
+
+    private static String text(SpanData span, String attribute) {
+        return String.valueOf(span.getAttributes().get(AttributeKey.stringKey("messaging." + attribute)));
     }
 
     @Test

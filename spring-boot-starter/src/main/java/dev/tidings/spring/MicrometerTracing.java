@@ -61,7 +61,11 @@ final class MicrometerTracing implements MessageTracing {
         var builder = tracer.spanBuilder()
                 .name("process " + handled.queue())
                 .kind(Span.Kind.CONSUMER)
+                .tag("messaging.system", "rabbitmq")
+                .tag("messaging.operation.name", "process")
+                .tag("messaging.operation.type", "process")
                 .tag("messaging.destination.name", handled.queue());
+        builder = identify(builder, handled);
         boolean continues = handled.messages().size() == 1 && !handled.stored();
         for (var message : handled.messages()) {
             var publisher = contextOf(message);
@@ -69,6 +73,14 @@ final class MicrometerTracing implements MessageTracing {
             builder = continues ? builder.setParent(publisher) : builder.addLink(new Link(publisher));
         }
         return builder.start();
+    }
+
+    private static Span.Builder identify(Span.Builder builder, HandledMessages handled) {
+        var messages = handled.messages();
+        if (messages.size() > 1) return builder.tag("messaging.batch.message_count", messages.size());
+        var correlationId = messages.getFirst().correlationId();
+        var identified = builder.tag("messaging.message.id", messages.getFirst().id());
+        return correlationId == null ? identified : identified.tag("messaging.message.conversation_id", correlationId);
     }
 
     private @Nullable TraceContext contextOf(Message<?> message) {

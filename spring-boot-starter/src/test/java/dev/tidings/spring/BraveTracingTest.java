@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import brave.Tracing;
 import brave.context.slf4j.MDCScopeDecorator;
+import brave.handler.MutableSpan;
+import brave.handler.SpanHandler;
 import brave.propagation.ThreadLocalCurrentTraceContext;
+import brave.propagation.TraceContext;
 import dev.tidings.Publisher;
 import dev.tidings.Subscription;
 import dev.tidings.spring.Fleet.LogWritten;
@@ -14,6 +17,7 @@ import dev.tidings.spring.Fleet.ShipSighted;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.brave.bridge.BraveCurrentTraceContext;
 import io.micrometer.tracing.brave.bridge.BraveTracer;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.MDC;
@@ -30,7 +34,14 @@ class BraveTracingTest {
         var spans = ThreadLocalCurrentTraceContext.newBuilder()
                 .addScopeDecorator(MDCScopeDecorator.get())
                 .build();
+        var ended = new CopyOnWriteArrayList<MutableSpan>();
         try (var brave = Tracing.newBuilder()
+                .addSpanHandler(new SpanHandler() {
+                    @Override
+                    public boolean end(TraceContext context, MutableSpan span, Cause cause) {
+                        return ended.add(span);
+                    }
+                })
                 .traceId128Bit(true)
                 .currentTraceContext(spans)
                 .build()) {
@@ -58,6 +69,14 @@ class BraveTracingTest {
             assertThat(sent.spanId()).isNotEqualTo(request.context().spanId());
             assertThat(log.data().entry())
                     .isEqualTo(String.join(" ", sent.traceId(), sent.spanId(), sent.traceId(), sent.spanId()));
+            await().untilAsserted(() -> assertThat(ended)
+                    .filteredOn(span -> "process logging.queue".equals(span.name()))
+                    .singleElement()
+                    .satisfies(span -> assertThat(span.tags())
+                            .containsEntry("messaging.system", "rabbitmq")
+                            .containsEntry("messaging.operation.name", "process")
+                            .containsEntry("messaging.operation.type", "process")
+                            .containsKeys("messaging.message.id", "messaging.message.conversation_id")));
         }
     }
 }
