@@ -11,17 +11,16 @@ import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.monitoring.ConsumerState;
+import dev.tidings.internal.monitoring.HeldMessage;
+import dev.tidings.internal.monitoring.LastEmpty;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Claimed;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +37,7 @@ final class QueueConsumer {
     private final @Nullable SubjectOrder<InboundMessage> order;
     private final Workers<InboundMessage> workers;
     private final Fetching fetching;
+    private final LastEmpty lastEmpty = new LastEmpty();
     private final Environment environment;
     private final ReentrantLock lifecycle = new ReentrantLock();
     private boolean isStarted; // guarded by lifecycle
@@ -85,17 +85,14 @@ final class QueueConsumer {
         var breaker = subscription.circuitBreaker();
         var state = breaker == null ? null : breaker.state();
         int busy = parts.gates().areShut() ? 0 : workers.busy(); // the threads only wait then
-        return new ConsumerState(subscription.queue(), busy, state, subscription.ageBudget(), oldest());
+        return new ConsumerState(subscription.queue(), busy, state, subscription.ageBudget(), held(), lastEmpty);
     }
 
-    /** Returns the publish time of the oldest message that the broker has delivered here, to the second. */
-    private @Nullable Instant oldest() {
-        return workers.earliest().stream()
+    private List<HeldMessage> held() {
+        return workers.unfinished().stream()
                 .filter(message -> message.claim() == null)
-                .map(message -> message.incoming().properties().timestamp())
-                .filter(Objects::nonNull)
-                .min(Comparator.naturalOrder())
-                .orElse(null);
+                .map(InboundMessage::times)
+                .toList();
     }
 
     void start() {
@@ -218,6 +215,7 @@ final class QueueConsumer {
     }
 
     private void receive(InboundMessage message) {
+        if (!message.redelivered()) message.publishedAfter(lastEmpty.time());
         if (isStopping()) message.giveBack();
         else if (order != null) order.submit(message);
         else workers.submit(message);

@@ -2,7 +2,7 @@ package dev.tidings.internal.monitoring;
 
 import dev.tidings.CircuitBreaker;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param circuitBreaker null if it has none
  * @param ageBudget how long a message may wait until it takes effect; null if there is no limit
- * @param oldest publish time of the oldest message that it has not handled yet; null if it has none
+ * @param held the deliveries that run or wait for a thread
  */
 public record ConsumerState(
         String queue,
         int busyHandlers,
         CircuitBreaker.@Nullable State circuitBreaker,
         @Nullable Duration ageBudget,
-        @Nullable Instant oldest) {}
+        List<HeldMessage> held,
+        LastEmpty lastEmpty) {}

@@ -5,6 +5,7 @@ import dev.tidings.spi.monitoring.QueueSample.Age;
 import dev.tidings.spi.monitoring.QueueSample.Certainty;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * message would change its place or count as a delivery. Used by one thread.
  */
 final class HeadAge {
+
+    /** The time between two samples. */
+    private static final Duration FRESH = Duration.ofSeconds(10);
 
     /** The earliest time at which the first message may have been published. Null if unknown. */
     private @Nullable Instant since;
@@ -25,17 +29,41 @@ final class HeadAge {
     private boolean isOnlyOurs;
 
     /**
-     * @param held publish time of the oldest message that this instance has; null if it has none
+     * @param held the messages that this instance has: the running ones first
      * @param depth null if the broker does not answer
      */
-    Age at(Instant now, @Nullable Instant held, @Nullable QueueDepth depth) {
-        if (held != null) {
-            since = held;
+    Age at(Instant now, List<HeldMessage> held, @Nullable QueueDepth depth) {
+        if (!held.isEmpty()) {
             isOnlyOurs = depth == null ? isOnlyOurs : depth.consumers() == 1;
-            return new Age(between(held, now), Certainty.EXACT);
+            return ofHeld(now, held);
         }
         if (depth == null) return Age.UNKNOWN;
         return depth.waiting() == 0 ? atZero(now, depth.consumers()) : waiting(now, depth);
+    }
+
+    private Age ofHeld(Instant now, List<HeldMessage> held) {
+        Instant told = null;
+        Instant guessed = null;
+        boolean hasUndated = false;
+        for (var message : held) {
+            var published = message.published(now);
+            // A message that nobody has decoded has not begun, so it came after the running ones.
+            if (published == null && message.eventTime() == null && told != null) continue;
+            if (published != null) told = earlier(told, published);
+            else if (message.notBefore() != null) guessed = earlier(guessed, message.notBefore());
+            else hasUndated = true;
+        }
+        var oldest = guessed == null ? told : earlier(told, guessed);
+        since = hasUndated ? null : oldest;
+        if (oldest == null) return Age.UNKNOWN;
+        var age = between(oldest, now);
+        // A message without a date may be older still. It must neither look fresh, nor hide that another is late.
+        if (hasUndated) return age.compareTo(FRESH) > 0 ? new Age(age, Certainty.ESTIMATE) : Age.UNKNOWN;
+        return new Age(age, oldest.equals(told) ? Certainty.EXACT : Certainty.ESTIMATE);
+    }
+
+    private static Instant earlier(@Nullable Instant one, Instant other) {
+        return one != null && one.isBefore(other) ? one : other;
     }
 
     /** Distrusts a zero without consumers, because a queue without a leader reports the same. */

@@ -92,13 +92,14 @@ public final class Sampler {
                 .<QueueSample>map(consumer -> {
                     var depth = depths.get(consumer.queue());
                     var head = heads.computeIfAbsent(consumer.queue(), queue -> new HeadAge());
+                    consumer.lastEmpty().sampled(now, depth);
                     return new QueueLook(
                             consumer.queue(),
                             consumer.busyHandlers(),
                             stuck.getOrDefault(consumer.queue(), 0),
                             consumer.circuitBreaker(),
                             depth == null ? null : depth.waiting(),
-                            head.at(now, consumer.oldest(), depth),
+                            head.at(now, consumer.held(), depth),
                             consumer.ageBudget());
                 })
                 .toList();

@@ -49,11 +49,14 @@ public interface QueueSample {
 
     /** The certainty of an age. */
     enum Certainty {
-        /** This instance has the message. */
+        /** This instance has the message, and knows its publisher's time. */
         EXACT,
-        /** Nobody has consumed the queue since an earlier sample. The age may be too high by one sample interval. */
+        /**
+         * The age counts from an earlier sample, because nobody consumes the queue or the message has no time. It may
+         * be too high by one sample interval, or too low if another message has no known age.
+         */
         ESTIMATE,
-        /** Another instance has the first message, or the broker does not answer. */
+        /** Another instance has the first message, nothing dates it, or the broker does not answer. */
         UNKNOWN
     }
 }

@@ -2,11 +2,13 @@ package dev.tidings.internal.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.Message;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.monitoring.QueueSample.Age;
 import dev.tidings.spi.monitoring.QueueSample.Certainty;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HeadAgeTest {
@@ -16,11 +18,12 @@ class HeadAgeTest {
     private final HeadAge head = new HeadAge();
 
     private Age held(int second, int publishedAt) {
-        return head.at(BEGIN.plusSeconds(second), BEGIN.plusSeconds(publishedAt), new QueueDepth(5, 1));
+        var message = new HeldMessage(BEGIN.plusSeconds(publishedAt), null, null);
+        return head.at(BEGIN.plusSeconds(second), List.of(message), new QueueDepth(5, 1));
     }
 
     private Age told(int second, long waiting, int consumers) {
-        return head.at(BEGIN.plusSeconds(second), null, new QueueDepth(waiting, consumers));
+        return head.at(BEGIN.plusSeconds(second), List.of(), new QueueDepth(waiting, consumers));
     }
 
     private static Age age(int seconds, Certainty certainty) {
@@ -30,6 +33,13 @@ class HeadAgeTest {
     @Test
     void a_message_that_is_here_has_an_exact_age() {
         assertThat(held(30, 12)).isEqualTo(age(18, Certainty.EXACT));
+    }
+
+    @Test
+    void a_message_without_a_date_does_not_hide_a_late_one() {
+        var held = List.of(new HeldMessage(null, Message.UNKNOWN_TIME, null), new HeldMessage(BEGIN, BEGIN, null));
+
+        assertThat(head.at(BEGIN.plusSeconds(90), held, new QueueDepth(0, 1))).isEqualTo(age(90, Certainty.ESTIMATE));
     }
 
     @Test
@@ -87,6 +97,6 @@ class HeadAgeTest {
     void a_broker_that_does_not_answer_leaves_no_age() {
         told(0, 0, 1);
 
-        assertThat(head.at(BEGIN.plusSeconds(10), null, null)).isEqualTo(Age.UNKNOWN);
+        assertThat(head.at(BEGIN.plusSeconds(10), List.of(), null)).isEqualTo(Age.UNKNOWN);
     }
 }

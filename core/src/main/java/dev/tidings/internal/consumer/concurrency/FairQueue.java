@@ -96,10 +96,9 @@ final class FairQueue<T> {
         return taken;
     }
 
-    /** Returns the next fresh item without taking it, or null. */
-    @Nullable
-    T peekFresh() {
-        return fresh.peek();
+    /** Returns the fresh items without taking them. */
+    List<T> peekFresh() {
+        return List.copyOf(fresh);
     }
 
     /** Takes all returned items. They need no {@link #ended}. */

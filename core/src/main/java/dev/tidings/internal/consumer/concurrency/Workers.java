@@ -104,12 +104,12 @@ public final class Workers<T> {
         return running.get();
     }
 
-    /** Returns the current items and the next fresh one. The oldest item is among them. */
-    public List<T> earliest() {
-        var earliest = new ArrayList<T>();
-        for (var worker : alive) add(earliest, worker.item);
-        add(earliest, waiting.peekFresh());
-        return earliest;
+    /** Returns the current items, then the fresh ones that wait. */
+    public List<T> unfinished() {
+        var items = new ArrayList<T>();
+        for (var worker : alive) add(items, worker.item);
+        items.addAll(waiting.peekFresh());
+        return items;
     }
 
     private static <T> void add(List<T> items, @Nullable T item) {

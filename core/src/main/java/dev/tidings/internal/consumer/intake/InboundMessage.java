@@ -3,12 +3,14 @@ package dev.tidings.internal.consumer.intake;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
+import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.UnhandledMessage;
 import java.sql.Connection;
+import java.time.Instant;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ public abstract sealed class InboundMessage {
     private final MessageReader reader;
     private @Nullable Content content;
     private boolean isHandedOut;
+    private @Nullable Instant notBefore;
 
     /** Null unless the message is bare. It is made once, because its id may be random. */
     private @Nullable IncomingMessage translated;
@@ -73,6 +76,18 @@ public abstract sealed class InboundMessage {
     /** Returns the message in bytes. A bare one has the attributes that its subscription has found. */
     public final IncomingMessage withAttributes() {
         return translated == null ? incoming() : translated;
+    }
+
+    /** Sets the earliest time at which it can have been published, before another thread gets it. Null if unknown. */
+    public final void publishedAfter(@Nullable Instant notBefore) {
+        this.notBefore = notBefore;
+    }
+
+    /** Returns its times without decoding it. Any thread may call this, because a content is immutable. */
+    public final HeldMessage times() {
+        var read = content;
+        var message = read == null ? null : read.message();
+        return new HeldMessage(incoming().properties().timestamp(), message == null ? null : message.time(), notBefore);
     }
 
     final boolean isBare() {

@@ -259,6 +259,11 @@ final class Stage {
             });
         }
 
+        /** Returns the time on its own clock, which is up to five seconds wrong. */
+        Instant time() {
+            return requireNonNull(process).now();
+        }
+
         Map<String, Duration> lateMessages() {
             return requireNonNull(tidings).lateMessages();
         }
