@@ -5,7 +5,7 @@
   <div class="notice outage tone-error">
     @template.ui.icon(name = "error")
     <div>
-      <p><strong>This page lacks the data of ${outage.about()}.</strong> ${outage.reason()}</p>
+      <p><strong>No data from ${outage.about()}:</strong> ${outage.reason()}</p>
       <p class="muted">${outage.remedy()}</p>
     </div>
   </div>
