@@ -88,6 +88,10 @@ public final class Database {
         return new Flaw("lacks tables: " + String.join(", ", missing), "Restore them from a backup.");
     }
 
+    void close() {
+        source.close();
+    }
+
     String about() {
         return "database " + name;
     }

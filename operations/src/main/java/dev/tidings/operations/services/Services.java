@@ -29,13 +29,11 @@ import org.jspecify.annotations.Nullable;
 public final class Services implements AutoCloseable {
 
     private final List<Database> databases;
-    private final List<DatabaseAccess> owned;
     private final @Nullable BrokerAccess broker;
     private final Duration patience;
 
     private Services(Builder builder) {
         this.databases = List.copyOf(builder.databases);
-        this.owned = List.copyOf(builder.owned);
         this.broker = builder.broker;
         this.patience = builder.patience;
     }
@@ -139,7 +137,7 @@ public final class Services implements AutoCloseable {
     /** Closes the connections that it has opened itself. */
     @Override
     public void close() {
-        owned.forEach(DatabaseAccess::close);
+        databases.forEach(Database::close);
     }
 
     private record Looked(List<Database> sound, List<Outage> outages) {}
@@ -218,7 +216,6 @@ public final class Services implements AutoCloseable {
 
         private final Duration patience;
         private final List<Database> databases = new ArrayList<>();
-        private final List<DatabaseAccess> owned = new ArrayList<>();
         private @Nullable BrokerAccess broker;
 
         private Builder(Duration patience) {
@@ -239,9 +236,12 @@ public final class Services implements AutoCloseable {
             var environment = new EnvironmentVariables(variables);
             var first = DatabaseAccess.of(environment);
             var second = DatabaseAccess.of(environment);
-            owned.addAll(List.of(first, second));
             var silence = Loan.silence(patience);
-            var source = new TwoConnections(first.answeringWithin(silence), second.answeringWithin(silence), patience);
+            var source = new TwoConnections(
+                    first.answeringWithin(silence), second.answeringWithin(silence), patience, () -> {
+                        first.close();
+                        second.close();
+                    });
             var name = first.address().substring(first.address().indexOf('/') + 1);
             return add(name, source, List.of(schemas), environment::withoutSecrets);
         }
@@ -253,7 +253,11 @@ public final class Services implements AutoCloseable {
          * @param schemas the schemas to show; none for all
          */
         public Builder database(String name, DataSource pool, String... schemas) {
-            return add(name, new TwoConnections(pool, pool, patience), List.of(schemas), text -> text);
+            return add(
+                    name,
+                    new TwoConnections(pool, pool, patience, () -> {}),
+                    List.of(schemas),
+                    new EnvironmentVariables(Map.of())::withoutSecrets);
         }
 
         /** @throws UnreachableException if the URI cannot be read */

@@ -31,16 +31,24 @@ final class TwoConnections implements DataSource {
     private final BlockingQueue<DataSource> free;
     private final Duration patience;
     private final AtomicReference<@Nullable Thread> probe = new AtomicReference<>();
+    private final Runnable closeIdle;
     private volatile @Nullable SQLException down;
+    private volatile boolean isClosed;
 
-    /** Each source lends one connection at a time. They may be the same pool. */
-    TwoConnections(DataSource first, DataSource second, Duration patience) {
+    /**
+     * Each source lends one connection at a time. They may be the same pool.
+     *
+     * @param closeIdle closes the sessions that the sources keep between two loans
+     */
+    TwoConnections(DataSource first, DataSource second, Duration patience, Runnable closeIdle) {
+        this.closeIdle = closeIdle;
         this.free = new ArrayBlockingQueue<>(2, true, List.of(first, second));
         this.patience = patience;
     }
 
     @Override
     public Connection getConnection() throws SQLException {
+        if (isClosed) throw new SQLException("the connections are closed", "08003");
         try {
             if (down != null) probing().join(GLANCE);
             requireUp();
@@ -54,6 +62,17 @@ final class TwoConnections implements DataSource {
             Thread.currentThread().interrupt();
             throw new SQLTransientException("the wait for a connection was interrupted", TOO_SLOW, e);
         }
+    }
+
+    /** A connection that is in use ends when it comes back. */
+    void close() {
+        isClosed = true;
+        closeIdle.run();
+    }
+
+    private void giveBack(DataSource source) {
+        free.add(source);
+        if (isClosed) closeIdle.run();
     }
 
     boolean isDown() {
@@ -74,7 +93,7 @@ final class TwoConnections implements DataSource {
     private Connection lend(DataSource source) throws SQLException {
         boolean isLent = false;
         try {
-            var connection = Loan.of(source.getConnection(), patience, () -> free.add(source));
+            var connection = Loan.of(source.getConnection(), patience, () -> giveBack(source));
             isLent = true;
             down = null;
             return connection;
