@@ -2,6 +2,7 @@ package dev.tidings.cli;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.RunningDemo;
+import dev.tidings.cli.console.ConsoleCommand;
 import dev.tidings.cli.contract.ContractsCommand;
 import dev.tidings.cli.doctor.DoctorCommand;
 import dev.tidings.cli.event.EventsCommand;
@@ -80,6 +81,7 @@ public final class Launcher {
         Help.addCheckoutVerbs(commandLine, Tool.CHECKOUT_VERBS);
         commandLine
                 .addSubcommand(new DoctorCommand(environment, InstantSource.system()))
+                .addSubcommand(new ConsoleCommand(environment))
                 .addSubcommand(new ExplainCommand(environment, InstantSource.system()))
                 .addSubcommand(DeadLetterCommand.commandLine(environment))
                 .addSubcommand(RetriesCommand.commandLine(environment))

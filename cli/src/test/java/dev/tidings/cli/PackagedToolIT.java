@@ -3,6 +3,10 @@ package dev.tidings.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -58,6 +62,32 @@ class PackagedToolIT {
         assertThat(ended.code()).as(ended.output()).isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"tool/bin/tidings", "java -jar all.jar"})
+    void the_console_finds_its_templates_and_its_script(String tool, Parts parts) throws Exception {
+        var console =
+                start("exec " + tool + " console --port 0", parts.atDatabase().environment());
+        try (var http = HttpClient.newHttpClient()) {
+            var link = console.inputReader(UTF_8)
+                    .lines()
+                    .filter(line -> line.contains("login?key="))
+                    .findFirst();
+            var root = URI.create(link.orElseThrow().replaceFirst(".*http:", "http:"))
+                    .resolve("./");
+
+            assertThat(text(http, root)).contains("Log in with a link");
+            assertThat(text(http, root.resolve("assets/console.js"))).contains("var htmx");
+        } finally {
+            console.destroy();
+            console.waitFor();
+        }
+    }
+
+    private static String text(HttpClient http, URI address) throws Exception {
+        return http.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString())
+                .body();
+    }
+
     @Test
     void the_shell_completes_a_verb() throws Exception {
         var ended = shell("""
@@ -98,15 +128,19 @@ class PackagedToolIT {
     }
 
     private Ended shell(String script, Map<String, String> variables) throws Exception {
+        var process = start(script, variables);
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        return new Ended(process.waitFor(), output.strip());
+    }
+
+    private Process start(String script, Map<String, String> variables) throws Exception {
         var builder = new ProcessBuilder("bash", "-c", script)
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().putAll(variables);
         builder.environment().put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
-        var process = builder.start();
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        return new Ended(process.waitFor(), output.strip());
+        return builder.start();
     }
 
     private record Ended(int code, String output) {}

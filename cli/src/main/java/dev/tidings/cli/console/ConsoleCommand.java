@@ -1,0 +1,225 @@
+package dev.tidings.cli.console;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.cli.access.Exit;
+import dev.tidings.console.standalone.StandaloneConsole;
+import dev.tidings.console.web.Role;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.services.Services;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "console",
+        description = {
+            "Serves the web console and its JSON API, until Ctrl-C.",
+            "It prints a link that logs you in once."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Environment:",
+            "  TIDINGS_DATABASE_URL    jdbc:postgresql://host:5432/database,",
+            "                          with TIDINGS_DATABASE_USER and TIDINGS_DATABASE_PASSWORD",
+            "  TIDINGS_DATABASE_URL_2  a second database, with ..._USER_2 and ..._PASSWORD_2; and so on",
+            "  TIDINGS_BROKER_URI      amqp://user:password@host:5672/vhost, for the depths of queues",
+            "  TIDINGS_CONSOLE_TOKEN   lets scripts call the API with Authorization: Bearer TOKEN",
+            "",
+            "More: docs/operations/console.md"
+        })
+public final class ConsoleCommand implements Callable<Integer> {
+
+    private static final String URL = EnvironmentVariables.DATABASE_URL;
+    private static final String TOKEN = "TIDINGS_CONSOLE_TOKEN";
+
+    private final Map<String, String> environment;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private CommandSpec spec;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "0 takes a free one. Default: ${DEFAULT-VALUE}.")
+    private int port = StandaloneConsole.DEFAULT_PORT;
+
+    @Option(
+            names = "--host",
+            paramLabel = "ADDRESS",
+            description = "Address to listen on. Default: loopback. Any other needs --public-url.")
+    private @Nullable String host;
+
+    @Option(
+            names = "--public-url",
+            paramLabel = "URL",
+            description = "Address that browsers use, for example https://ops.example.org/tidings/ behind a proxy.")
+    private @Nullable String publicUrl;
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            description = "viewer, reader (also sees bodies) or operator (also changes things), for the printed links"
+                    + " and the token. Default: operator.")
+    private Role role = Role.OPERATOR;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Your name in the audit trail. Default: the user of this process.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--schema",
+            paramLabel = "NAME",
+            description = "Schema to show. Repeatable. Default: all schemas with the tables of Tidings.")
+    private List<String> schemas = new ArrayList<>();
+
+    @Option(
+            names = "--no-link",
+            description = "Print no login links, because the output goes to a log. The API creates them instead.")
+    private boolean printsNoLink;
+
+    public ConsoleCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public Integer call() {
+        // The other verbs keep all logs off the terminal. A server has no other place for its errors.
+        for (var module : List.of("console", "operations"))
+            System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.tidings." + module, "warn");
+        try (var console = start()) {
+            if (printsNoLink) print("The console runs at " + console.address());
+            else printLink(console.loginLink());
+            print("Ctrl-C stops it.");
+            serve(console);
+            return Exit.DONE;
+        } catch (UnreachableException e) {
+            return failed(e.address() + ": " + e.reason(), e.remedy());
+        } catch (IOException e) {
+            return failed(
+                    "The console cannot listen on port " + port + ": " + e.getMessage(),
+                    "Choose another --port or --host. The demo has a console on port 3000.");
+        }
+    }
+
+    private StandaloneConsole start() throws UnreachableException, IOException {
+        if (printsNoLink && variable(TOKEN) == null)
+            throw wrong("With --no-link, nobody could log in. Set " + TOKEN + ", which creates links through the API.");
+        var listening = listening();
+        var address = publicAddress();
+        var builder = StandaloneConsole.on(services())
+                .host(listening)
+                .port(port)
+                .publicAddress(address)
+                .role(role)
+                .token(variable(TOKEN));
+        if (name != null) builder.name(name);
+        if (!printsNoLink) builder.printLinks(this::printLink);
+        try {
+            return builder.start();
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns when the thread is interrupted. A signal ends the process instead, after the hook has run. */
+    private static void serve(StandaloneConsole console) {
+        var hook = new Thread(console::close, "tidings-console-stop");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException stop) {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        }
+    }
+
+    private Services services() throws UnreachableException {
+        var urls = environment.keySet().stream()
+                .filter(key -> key.matches(URL + "(_\\d+)?") && variable(key) != null)
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                .toList();
+        if (urls.isEmpty())
+            throw wrong("This needs a database: set TIDINGS_DATABASE_URL, TIDINGS_DATABASE_USER and"
+                    + " TIDINGS_DATABASE_PASSWORD.");
+        if (urls.size() > 1 && !schemas.isEmpty())
+            throw wrong("--schema needs one database. With several, grant each role only the schemas to show.");
+        var services = Services.builder();
+        for (var url : urls) addDatabase(services, url);
+        var broker = variable(EnvironmentVariables.BROKER_URI);
+        if (broker != null) services.broker(broker);
+        return services.build();
+    }
+
+    /** Each database has credentials of its own, so that no password reaches a server by mistake. */
+    private void addDatabase(Services.Builder services, String url) throws UnreachableException {
+        var suffix = url.substring(URL.length());
+        try {
+            services.database(
+                    environment.getOrDefault(url, ""),
+                    variable("TIDINGS_DATABASE_USER" + suffix),
+                    variable("TIDINGS_DATABASE_PASSWORD" + suffix),
+                    schemas.stream().distinct().toArray(String[]::new));
+        } catch (UnreachableException e) {
+            throw new UnreachableException(url, e.reason(), e.remedy());
+        } catch (ConfigurationException e) {
+            throw wrong("--schema: " + e.getMessage());
+        }
+    }
+
+    private InetAddress listening() {
+        try {
+            return host == null ? InetAddress.getLoopbackAddress() : InetAddress.getByName(host);
+        } catch (UnknownHostException e) {
+            throw wrong("--host: " + host + " is no known address.");
+        }
+    }
+
+    private @Nullable URI publicAddress() {
+        try {
+            return publicUrl == null ? null : new URI(publicUrl);
+        } catch (URISyntaxException e) { // its message repeats the URL, perhaps with a password
+            throw wrong("--public-url must be http(s)://host:port/prefix/.");
+        }
+    }
+
+    private @Nullable String variable(String key) {
+        var value = environment.get(key);
+        return value == null || value.isBlank() ? null : value;
+    }
+
+    private void printLink(URI link) {
+        print("Log in as " + role.word() + " (works once, within an hour): " + link);
+    }
+
+    private void print(String line) {
+        var out = spec.commandLine().getOut();
+        out.println(line);
+        out.flush();
+    }
+
+    private int failed(String reason, String remedy) {
+        var err = spec.commandLine().getErr();
+        err.println(reason);
+        err.println("→ " + remedy);
+        return Exit.FAILED;
+    }
+
+    private ParameterException wrong(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}
