@@ -72,6 +72,14 @@ provide_prometheus() {
         install_packages prometheus prometheus-alertmanager
 }
 
+provide_nginx() { command -v nginx >/dev/null || [ -x /usr/sbin/nginx ] || install_packages nginx; }
+
+# Ubuntu has no package chromium-driver of its own: that name installs a snap.
+provide_chromium() {
+    { command -v chromium && command -v chromedriver; } >/dev/null ||
+        { grep -qs '^ID=debian' /etc/os-release && install_packages chromium chromium-driver; }
+}
+
 # Debian's Gradle is too old for the Kotlin example, so this takes conda-forge's. It runs on the JDK of the tests.
 provide_gradle() {
     local version=9.3.1 prefix

@@ -14,9 +14,9 @@ It calls mvn -B -T 3 -Prabbitmq -Dcyclonedx.skip=true verify with your options, 
 -Dtest=Name -Dsurefire.failIfNoSpecifiedTests=false runs one test of either kind. The exit code is Maven's.
 
 Tests start private servers. If they are missing and this user may install packages, it installs Debian's
-rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for --faults or -Dtest Prometheus, without starting them
-as system services. The Kotlin example needs Gradle 9 or newer on the PATH, or micromamba, which installs it into
-.tidings. If something is missing, the command says which tests it left out.
+rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for --faults or -Dtest Prometheus, nginx and Chromium,
+without starting them as system services. The Kotlin example needs Gradle 9 or newer on the PATH, or micromamba, which
+installs it into .tidings. If something is missing, the command says which tests it left out.
 
   TIDINGS_RABBITMQ_HOME   use this RabbitMQ: a directory with sbin/rabbitmq-server. Put its Erlang on the PATH
   CI                      if set, a missing server is a failure
@@ -88,6 +88,8 @@ run_tests() {
     find_maven
     if [ "$excluded" != faults ]; then
         provide_prometheus || leave_out Prometheus "put prometheus and alertmanager on the PATH" prometheus
+        provide_nginx || leave_out nginx "put nginx on the PATH" nginx
+        provide_chromium || leave_out Chromium "put chromium and chromedriver on the PATH" chromium
         provide_gradle || leave_out Gradle "put gradle (9 or newer) or micromamba on the PATH" gradle
     fi
     provide_rabbitmq || leave_out RabbitMQ "set TIDINGS_RABBITMQ_HOME or install Debian's rabbitmq-server" rabbitmq

@@ -24,6 +24,8 @@ class TestVerbTest {
     private static final String POSTGRESQL = "usr/lib/postgresql/15/bin/postgres";
     private static final String PGBOUNCER = "usr/sbin/pgbouncer";
     private static final String PROMETHEUS = "bin/prometheus";
+    private static final String NGINX = "usr/sbin/nginx";
+    private static final String CHROMIUM = "bin/chromium";
     private static final String GRADLE = "bin/gradle";
 
     private ScriptCheckout checkout;
@@ -32,7 +34,8 @@ class TestVerbTest {
     void copyScripts(@TempDir Path directory) throws Exception {
         checkout = new ScriptCheckout(directory);
         checkout.maven("");
-        for (var server : List.of(RABBITMQ, POSTGRESQL, PGBOUNCER, PROMETHEUS, "bin/alertmanager"))
+        for (var server : List.of(
+                RABBITMQ, POSTGRESQL, PGBOUNCER, PROMETHEUS, "bin/alertmanager", NGINX, CHROMIUM, "bin/chromedriver"))
             checkout.write(server, "");
         checkout.write(GRADLE, "#!/bin/sh\necho 'Gradle 9.3.1'");
     }
@@ -53,6 +56,8 @@ class TestVerbTest {
         POSTGRESQL + ", PostgreSQL 15, !faults | pgbench",
         PGBOUNCER + ", PgBouncer, !faults",
         PROMETHEUS + ", Prometheus, !faults | prometheus",
+        NGINX + ", nginx, !faults | nginx",
+        CHROMIUM + ", Chromium, !faults | chromium",
         GRADLE + ", Gradle, !faults | gradle"
     })
     void a_missing_server_is_named_and_fails_only_in_ci(String file, String server, String excluded) throws Exception {
