@@ -1,11 +1,21 @@
 package dev.tidings.e2e;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.tidings.operations.Service;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import javax.sql.DataSource;
 
 /** Adapters depend on core but not on each other. Libraries do not depend on applications. */
 @AnalyzeClasses(packages = "dev.tidings", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -87,6 +97,36 @@ class ModuleDependenciesTest {
                     "dev.tidings.testkit..",
                     "dev.tidings.embedded..",
                     "dev.tidings.spring..");
+
+    @ArchTest
+    static final ArchRule operations_knows_none_of_its_faces = noClasses()
+            .that()
+            .resideInAPackage("dev.tidings.operations..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.tidings.cli..", "dev.tidings.console..", "dev.tidings.spring..", "picocli..", "gg.jte..");
+
+    @ArchTest
+    static final ArchRule only_the_faces_know_operations = noClasses()
+            .that()
+            .resideInAnyPackage(CORE)
+            .or()
+            .resideInAnyPackage("dev.tidings.json..", "dev.tidings.postgres..", "dev.tidings.rabbitmq..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.tidings.operations..", "dev.tidings.console..");
+
+    @ArchTest
+    static final ArchRule the_console_has_no_sql = noClasses()
+            .that()
+            .resideInAPackage("dev.tidings.console..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(
+                    Connection.class, Statement.class, PreparedStatement.class, ResultSet.class, DataSource.class)
+            .orShould()
+            .callMethodWhere(target(owner(type(Service.class))).and(target(nameMatching("query|update"))));
 
     @ArchTest
     static final ArchRule no_library_depends_on_an_application = noClasses()

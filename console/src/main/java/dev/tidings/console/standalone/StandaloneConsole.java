@@ -206,7 +206,7 @@ public final class StandaloneConsole implements AutoCloseable {
             }
         }
 
-        private void check() {
+        void check() {
             if (port < 0 || port > 65_535) throw new IllegalArgumentException("The port must be within 0 and 65535.");
             if (!Door.isName(name))
                 throw new IllegalArgumentException("The name must be one line of 1 to 100 characters.");
