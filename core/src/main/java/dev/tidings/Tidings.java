@@ -214,6 +214,16 @@ public final class Tidings implements AutoCloseable {
         return parts.recurring().failures();
     }
 
+    /**
+     * Returns all work that waits or sticks, in this instance and in its store and queues. Empty if all is well.
+     *
+     * <p>It asks the database and the broker at most every ten seconds, and waits at most two seconds for them. A
+     * database that does not answer is a trouble itself.
+     */
+    public List<Trouble> troubles() {
+        return parts.lookout().all(Duration.ofSeconds(2));
+    }
+
     /** Returns the state of the connection to the broker. */
     public BrokerStatus status() {
         return parts.broker().status();

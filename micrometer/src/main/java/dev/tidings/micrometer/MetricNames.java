@@ -14,6 +14,7 @@ final class MetricNames {
     static final String PROCESS_DURATION = "messaging.process.duration";
 
     static final String CRITICAL_TIME = "tidings.message.critical.time";
+    static final String TROUBLE = "tidings.trouble";
     static final String PENDING = "tidings.pending";
     static final String OLDEST_AGE = "tidings.oldest.age";
     static final String AGE_BUDGET = "tidings.age.budget";
@@ -33,6 +34,7 @@ final class MetricNames {
     static final String DESTINATION = "messaging.destination.name";
     static final String ERROR_TYPE = "error.type";
     static final String CERTAINTY = "certainty";
+    static final String CODE = "code";
     static final String PLACE = "place";
     static final String REASON = "reason";
     static final String STATE = "state";

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,21 @@ final class QueueMeters {
             21_600_000,
             86_400_000);
 
-    /** The most frequent reason. Its counter exists from the start. */
-    private static final String USUAL_REASON = "handler-failed";
+    /** The reasons of dead letters. A counter that appears at 1 shows no increase, so these exist from the start. */
+    static final List<String> REASONS = List.of(
+            "handler-failed",
+            "too-large",
+            "too-deep",
+            "malformed",
+            "invalid-envelope",
+            "invalid-data",
+            "unknown-type",
+            "saga-state",
+            "kept-answer",
+            "too-old-to-deduplicate",
+            "its-process-died",
+            "unstorable",
+            "fault");
 
     private final MeterRegistry registry;
     private final Tags tags;
@@ -59,7 +73,7 @@ final class QueueMeters {
                 .serviceLevelObjectives(CRITICAL_BUCKETS)
                 .tags(tags)
                 .register(registry);
-        deadLetters(USUAL_REASON);
+        REASONS.forEach(this::deadLetters);
     }
 
     private Counter counter(String name, String description) {

@@ -2,6 +2,8 @@ package dev.tidings.micrometer;
 
 import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
+import dev.tidings.Trouble;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.monitoring.QueueSample;
 import dev.tidings.spi.monitoring.QueueSample.Certainty;
 import dev.tidings.spi.monitoring.Sample;
@@ -30,6 +32,7 @@ final class SampledGauges {
 
     private static final Set<Place> SINGLE = Set.of(Place.OUTBOX, Place.SCHEDULED);
 
+    private final MultiGauge troubles;
     private final MultiGauge pending;
     private final MultiGauge oldest;
     private final MultiGauge budgets;
@@ -41,6 +44,7 @@ final class SampledGauges {
     private final MultiGauge connected;
 
     SampledGauges(MeterRegistry registry) {
+        this.troubles = gauge(registry, MetricNames.TROUBLE, "Work that waits or sticks; absent while all is well");
         this.pending = gauge(registry, MetricNames.PENDING, "Waiting messages, by place");
         this.oldest = seconds(registry, MetricNames.OLDEST_AGE, "Age of the oldest waiting message, by place");
         this.budgets =
@@ -88,6 +92,7 @@ final class SampledGauges {
         var backlogs = sample.backlogs();
         if (backlogs != null) // no value while the database does not answer: 0 would be wrong
         for (var backlog : withZeros(backlogs, sample.queues())) addBacklog(waiting, ages, backlog);
+        troubles.register(rowsOf(sample.troubles()), true);
         pending.register(waiting, true);
         oldest.register(ages, true);
         budgets.register(allowed, true);
@@ -99,6 +104,19 @@ final class SampledGauges {
         if (owned != null) lanes.register(List.of(Row.of(Tags.empty(), owned)), true);
         boolean isConnected = !(sample.broker() instanceof BrokerStatus.Disconnected);
         connected.register(List.of(Row.of(Tags.empty(), isConnected ? 1 : 0)), true);
+    }
+
+    /** Only the reasons of dead letters are codes. Other reasons are free text, which no tag may hold. */
+    private static List<Row<?>> rowsOf(List<Trouble> troubles) {
+        var counts = new LinkedHashMap<Tags, Long>();
+        for (var trouble : troubles) {
+            var tags = Tags.of(MetricNames.CODE, trouble.code(), MetricNames.DESTINATION, trouble.name())
+                    .and(MetricNames.REASON, TroubleKind.DEAD_LETTERS.is(trouble) ? trouble.reason() : "");
+            counts.merge(tags, trouble.count(), Long::sum);
+        }
+        var rows = new ArrayList<Row<?>>();
+        counts.forEach((tags, count) -> rows.add(Row.of(tags, count)));
+        return rows;
     }
 
     private static void addBreaker(List<Row<?>> rows, Tags queue, CircuitBreaker.State now) {

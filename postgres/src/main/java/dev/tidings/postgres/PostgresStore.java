@@ -29,6 +29,7 @@ import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.TroubleRecords;
 import dev.tidings.spi.store.Unhandled;
 import java.util.List;
 import javax.sql.DataSource;
@@ -266,5 +267,10 @@ public final class PostgresStore implements Store {
     @Override
     public ServiceRecords serviceRecords() {
         return new PostgresServiceRecords(database, schema);
+    }
+
+    @Override
+    public TroubleRecords troubles() {
+        return new PostgresTroubles(database, schema);
     }
 }

@@ -3,7 +3,6 @@ package dev.tidings.spring;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Tidings;
-import dev.tidings.spi.store.Store;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;
@@ -57,8 +56,7 @@ final class Boot3Beans implements ImportBeanDefinitionRegistrar {
     }
 
     private Body health() {
-        var health = TidingsHealth.of(
-                beans.getBean(Tidings.class), beans.getBeanProvider(Store.class).getIfAvailable());
+        var health = TidingsHealth.of(beans.getBean(Tidings.class));
         var result = type(HEALTH);
         return arguments -> {
             var report = health.report();

@@ -1,8 +1,6 @@
 package dev.tidings.spring;
 
 import dev.tidings.Tidings;
-import dev.tidings.spi.store.Store;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
@@ -18,7 +16,7 @@ class HealthConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "tidingsHealthIndicator")
-    TidingsHealthIndicator tidingsHealthIndicator(Tidings tidings, ObjectProvider<Store> store) {
-        return new TidingsHealthIndicator(TidingsHealth.of(tidings, store.getIfAvailable()));
+    TidingsHealthIndicator tidingsHealthIndicator(Tidings tidings) {
+        return new TidingsHealthIndicator(TidingsHealth.of(tidings));
     }
 }

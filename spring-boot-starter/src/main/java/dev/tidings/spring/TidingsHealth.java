@@ -1,21 +1,28 @@
 package dev.tidings.spring;
 
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.collectingAndThen;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Tidings;
+import dev.tidings.Trouble;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.store.Attention;
-import dev.tidings.spi.store.Store;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Health of the connection to the broker, with conditions on the broker and the work that waits for a person. It uses
+ * Health of the connection to the broker, with a detail for each entry of the catalogue that has trouble. It uses
  * no class of Spring Boot, because Boot 3 and Boot 4 have them in different packages.
  */
 final class TidingsHealth {
@@ -33,67 +40,94 @@ final class TidingsHealth {
     private final Supplier<BrokerStatus> status;
     private final Supplier<List<BrokerCondition>> conditions;
     private final Supplier<Map<String, CircuitBreaker.State>> breakers;
-    private final Supplier<Map<String, Duration>> lateMessages;
-    private final Supplier<Map<String, Integer>> stuckHandlers;
-    private final @Nullable CachedAttention attention;
-    private Supplier<Map<String, String>> failingTicks = Map::of;
+    private final Supplier<List<Trouble>> troubles;
 
-    /** @param attention null without a store */
     TidingsHealth(
             Supplier<BrokerStatus> status,
             Supplier<List<BrokerCondition>> conditions,
             Supplier<Map<String, CircuitBreaker.State>> breakers,
-            Supplier<Map<String, Duration>> lateMessages,
-            Supplier<Map<String, Integer>> stuckHandlers,
-            @Nullable CachedAttention attention) {
+            Supplier<List<Trouble>> troubles) {
         this.status = status;
         this.conditions = conditions;
         this.breakers = breakers;
-        this.lateMessages = lateMessages;
-        this.stuckHandlers = stuckHandlers;
-        this.attention = attention;
+        this.troubles = troubles;
     }
 
     /** @param status the code of one of Boot's statuses, or {@link #ATTENTION} */
     record Report(String status, Map<String, Object> details) {}
 
-    static TidingsHealth of(Tidings tidings, @Nullable Store store) {
-        return new TidingsHealth(
-                        tidings::status,
-                        tidings::conditions,
-                        tidings::circuitBreakers,
-                        tidings::lateMessages,
-                        tidings::stuckHandlers,
-                        store == null ? null : new CachedAttention(store))
-                .withTicks(tidings::failingTicks);
-    }
-
-    TidingsHealth withTicks(Supplier<Map<String, String>> failingTicks) {
-        this.failingTicks = failingTicks;
-        return this;
+    static TidingsHealth of(Tidings tidings) {
+        return new TidingsHealth(tidings::status, tidings::conditions, tidings::circuitBreakers, tidings::troubles);
     }
 
     Report report() {
+        var all = troubles.get();
         var ofBroker = ofBroker();
-        var waiting = new LinkedHashMap<>(waiting());
-        var ticks = new TreeMap<>(failingTicks.get());
-        ticks.replaceAll((name, reason) -> Credentials.hiddenIn(reason));
-        if (!ticks.isEmpty()) waiting.put("failingTicks", ticks);
-        var states = breakers.get();
-        var refused = conditions.get().stream().map(TidingsHealth::text).toList();
-        boolean isWithheld = states.values().stream().anyMatch(state -> state != CircuitBreaker.State.CLOSED);
-        boolean isUp = ofBroker.status().equals(UP);
-        var late = late();
-        var stuck = stuckHandlers.get();
-        boolean isWanting =
-                isWithheld || !stuck.isEmpty() || !refused.isEmpty() || !late.isEmpty() || !waiting.isEmpty();
         var details = new LinkedHashMap<>(ofBroker.details());
-        if (!refused.isEmpty()) details.put("conditions", refused);
-        if (!states.isEmpty()) details.put("circuitBreakers", states);
-        if (!late.isEmpty()) details.put("lateMessages", late);
-        if (!stuck.isEmpty()) details.put("stuckHandlers", stuck);
-        details.putAll(waiting);
-        return new Report(isUp && isWanting ? ATTENTION : ofBroker.status(), details);
+        boolean isWanting = false;
+        for (var kind : TroubleKind.values()) {
+            // Two entries may share a key.
+            var found =
+                    all.stream().filter(each -> hasKey(each, kind.healthKey())).toList();
+            var detail = detail(kind, found);
+            if (detail != null) details.put(kind.healthKey(), detail);
+            isWanting |= detail != null && !found.isEmpty();
+        }
+        return new Report(isWanting && ofBroker.status().equals(UP) ? ATTENTION : ofBroker.status(), details);
+    }
+
+    private static boolean hasKey(Trouble trouble, String key) {
+        var kind = TroubleKind.of(trouble.code());
+        return kind != null && kind.healthKey().equals(key);
+    }
+
+    /** Returns null if the entry has nothing to show. */
+    private @Nullable Object detail(TroubleKind kind, List<Trouble> found) {
+        if (kind == TroubleKind.CIRCUIT_BREAKER_OPEN) {
+            var states = breakers.get(); // the closed ones too
+            return states.isEmpty() ? null : states;
+        }
+        if (found.isEmpty()) return null;
+        return switch (kind) {
+            case BROKER_BLOCKED, BROKER_DISCONNECTED -> null; // the status has the reason
+            case BROKER_REFUSES ->
+                conditions.get().stream().map(TidingsHealth::text).toList();
+            case DATABASE_SILENT -> "cannot be looked at: " + found.getFirst().reason();
+            case HANDLERS_STUCK -> byName(found, same -> (int) sum(same));
+            case TICK_FAILS, QUEUE_PAUSED, QUEUE_UNCONSUMED ->
+                byName(found, same -> same.getFirst().reason());
+            case QUEUE_LATE, OVER_AGE_BUDGET, TICK_OVERDUE, PROJECTION_STOPPED ->
+                byName(found, same -> seconds(requireNonNullElse(same.getFirst().age(), Duration.ZERO)));
+            case DEAD_LETTERS -> byName(found, same -> number(sum(same)));
+            default ->
+                byName(found, same -> same.stream().map(TidingsHealth::text).collect(joining("; ")));
+        };
+    }
+
+    /** Returns a value for each name, or the value alone if the entry has no names. */
+    private static Object byName(List<Trouble> found, Function<List<Trouble>, Object> value) {
+        if (found.stream().allMatch(each -> each.name().isEmpty())) return value.apply(found);
+        return found.stream()
+                .collect(groupingBy(Trouble::name, LinkedHashMap::new, collectingAndThen(toList(), value)));
+    }
+
+    private static long sum(List<Trouble> troubles) {
+        return troubles.stream().mapToLong(Trouble::count).sum();
+    }
+
+    private static String text(Trouble trouble) {
+        var age = trouble.age();
+        return number(trouble.count())
+                + (age == null ? "" : ", the oldest for " + seconds(age))
+                + (trouble.reason().isEmpty() ? "" : ", because: " + trouble.reason());
+    }
+
+    private static String number(long count) {
+        return count < Attention.BOUND ? String.valueOf(count) : Attention.BOUND + " or more";
+    }
+
+    private static String seconds(Duration age) {
+        return age.toSeconds() + " s";
     }
 
     private static Map<String, String> text(BrokerCondition condition) {
@@ -101,13 +135,6 @@ final class TidingsHealth {
                 "about", condition.about(),
                 "reason", Credentials.hiddenIn(condition.reason()),
                 "remedy", condition.remedy());
-    }
-
-    /** Returns the age of the oldest message for each queue that exceeds its age budget. */
-    private Map<String, String> late() {
-        var ages = new TreeMap<String, String>();
-        lateMessages.get().forEach((queue, age) -> ages.put(queue, age.toSeconds() + " s"));
-        return ages;
     }
 
     private Report ofBroker() {
@@ -121,36 +148,5 @@ final class TidingsHealth {
 
     private static Report because(String status, String reason) {
         return new Report(status, Map.of("reason", Credentials.hiddenIn(reason)));
-    }
-
-    /** Returns an empty map if nothing waits for a person. */
-    private Map<String, Object> waiting() {
-        if (attention == null) return Map.of();
-        return switch (attention.now()) {
-            case CachedAttention.Reading.Told(var told) -> details(told);
-            case CachedAttention.Reading.Silent(var reason) ->
-                Map.of("store", "cannot be looked at: " + Credentials.hiddenIn(reason));
-        };
-    }
-
-    private static Map<String, Object> details(Attention told) {
-        var details = new LinkedHashMap<String, Object>();
-        put(details, "stuckSagas", told.stuckSagas());
-        put(details, "failingSagas", told.failingSagas());
-        put(details, "deadLetters", told.deadLetters());
-        put(details, "heldMessages", told.heldRows());
-        return details;
-    }
-
-    private static void put(Map<String, Object> details, String name, List<Attention.Count> counts) {
-        if (counts.isEmpty()) return;
-        var texts = new LinkedHashMap<String, String>();
-        for (var each : counts) texts.merge(each.what(), text(each), (one, other) -> one + "; " + other);
-        details.put(name, texts);
-    }
-
-    private static String text(Attention.Count count) {
-        var number = count.count() < Attention.BOUND ? String.valueOf(count.count()) : Attention.BOUND + " or more";
-        return count.why().isEmpty() ? number : number + ", because: " + Credentials.hiddenIn(count.why());
     }
 }

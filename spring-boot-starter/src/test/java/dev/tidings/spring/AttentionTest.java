@@ -3,15 +3,7 @@ package dev.tidings.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.spi.store.Attention;
-import dev.tidings.spi.store.Store;
-import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringApplication;
@@ -93,41 +85,6 @@ class AttentionTest {
             assertThat(health(context).getDetails().get("store")).asString().startsWith("cannot be looked at: ");
             assertThat(health(context).getStatus()).isEqualTo(TidingsHealthIndicator.ATTENTION);
         });
-    }
-
-    @Test
-    void a_hanging_query_is_given_up_after_a_minute() throws Exception {
-        var clock = new AtomicLong();
-        var looks = new AtomicInteger();
-        var givenUp = new CountDownLatch(1);
-        var attention = new CachedAttention(
-                storeThatTells(() -> {
-                    if (looks.incrementAndGet() > 1) return Attention.NONE;
-                    try {
-                        new CountDownLatch(1).await();
-                    } finally {
-                        givenUp.countDown();
-                    }
-                    throw new AssertionError("this latch is never released");
-                }),
-                clock::get);
-
-        assertThat(attention.now()).isInstanceOf(CachedAttention.Reading.Silent.class);
-        clock.addAndGet(Duration.ofSeconds(59).toNanos());
-        assertThat(attention.now()).isInstanceOf(CachedAttention.Reading.Silent.class);
-        assertThat(looks).hasValue(1);
-
-        clock.addAndGet(Duration.ofSeconds(2).toNanos());
-        await().until(() -> attention.now().equals(new CachedAttention.Reading.Told(Attention.NONE)));
-        givenUp.await();
-    }
-
-    private static Store storeThatTells(Callable<Attention> attention) {
-        return (Store) Proxy.newProxyInstance(
-                Store.class.getClassLoader(), new Class<?>[] {Store.class}, (self, method, arguments) -> {
-                    if (method.getName().equals("attention")) return attention.call();
-                    throw new UnsupportedOperationException(method.getName());
-                });
     }
 
     @Test

@@ -8,10 +8,12 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spring.Fleet.ShipSighted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.health.contributor.Health;
@@ -28,9 +30,7 @@ class HealthTest {
                         () -> new BrokerStatus.Connected("here"),
                         List::of,
                         () -> Map.of("mails.queue", CircuitBreaker.State.OPEN),
-                        Map::of,
-                        Map::of,
-                        null))
+                        () -> List.of(TroubleKind.CIRCUIT_BREAKER_OPEN.at("mails.queue", 1, "OPEN"))))
                 .health();
 
         assertThat(health.getStatus()).isEqualTo(TidingsHealthIndicator.ATTENTION);
@@ -44,9 +44,7 @@ class HealthTest {
                         () -> new BrokerStatus.Connected("here"),
                         List::of,
                         Map::of,
-                        () -> Map.of("mails.queue", Duration.ofSeconds(45)),
-                        Map::of,
-                        null))
+                        () -> List.of(TroubleKind.OVER_AGE_BUDGET.late("mails.queue", 1, Duration.ofSeconds(45)))))
                 .health();
 
         assertThat(health.getStatus()).isEqualTo(TidingsHealthIndicator.ATTENTION);
@@ -135,8 +133,11 @@ class HealthTest {
     }
 
     private static Health of(BrokerStatus status, BrokerCondition... refused) {
+        var troubles = Stream.of(refused)
+                .map(each -> TroubleKind.BROKER_REFUSES.at(each.about(), 1, each.reason()))
+                .toList();
         return new TidingsHealthIndicator(
-                        new TidingsHealth(() -> status, () -> List.of(refused), Map::of, Map::of, Map::of, null))
+                        new TidingsHealth(() -> status, () -> List.of(refused), Map::of, () -> troubles))
                 .health();
     }
 

@@ -5,13 +5,15 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
-import dev.tidings.spi.store.Store;
+import dev.tidings.Tidings;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.testkit.internal.compatibility.Surface;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.health.contributor.Health;
@@ -48,26 +50,27 @@ class ReleasedHealthTest {
                                             content_type, correlation_id, body, held_until, reason)
                 values (3, nextval('tidings.outbox_id_3'), true, 'ship.events', 'ship.sighted', 'm', 'urn:test',
                         'ship.sighted', now(), 'application/json', 'c', '', now() + interval '1 hour', 'refused')""");
+            var ofInstance = List.of(
+                    TroubleKind.BROKER_REFUSES.at("queue mails", 1, "refused"),
+                    TroubleKind.OVER_AGE_BUDGET.late("mails", 1, Duration.ofMinutes(1)));
             var indicator = new TidingsHealthIndicator(new TidingsHealth(
                     () -> new BrokerStatus.Connected("here"),
                     () -> List.of(new BrokerCondition("queue mails", "refused", "Grant the right")),
                     () -> Map.of("mails", CircuitBreaker.State.OPEN),
-                    () -> Map.of("mails", Duration.ofMinutes(1)),
-                    Map::of,
-                    new CachedAttention(context.getBean(Store.class))));
+                    () -> Stream.concat(ofInstance.stream(), context.getBean(Tidings.class).troubles().stream())
+                            .toList()));
             add(
                     "work waits",
                     await().until(
                                     indicator::health,
-                                    health -> !health.getDetails().containsKey("store")));
+                                    health -> health.getDetails().containsKey("heldMessages")));
         });
 
         surface.assertKeepsReleases();
     }
 
     private static Health of(BrokerStatus status) {
-        return new TidingsHealthIndicator(new TidingsHealth(() -> status, List::of, Map::of, Map::of, Map::of, null))
-                .health();
+        return new TidingsHealthIndicator(new TidingsHealth(() -> status, List::of, Map::of, List::of)).health();
     }
 
     private void add(String situation, Health health) {

@@ -24,6 +24,7 @@ import dev.tidings.spi.store.Retention;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.TroubleRecords;
 import dev.tidings.spi.store.Unhandled;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -153,5 +154,10 @@ public abstract class ForwardingStore implements Store {
     @Override
     public @Nullable ServiceRecords serviceRecords() {
         return store.serviceRecords();
+    }
+
+    @Override
+    public @Nullable TroubleRecords troubles() {
+        return store.troubles();
     }
 }

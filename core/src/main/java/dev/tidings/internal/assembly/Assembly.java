@@ -35,6 +35,8 @@ import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.saga.SagaEngine;
+import dev.tidings.internal.trouble.Lookout;
+import dev.tidings.internal.trouble.TroubleNotes;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageTypes;
@@ -60,6 +62,9 @@ public final class Assembly {
     /** Enough for the confirms of the last batch. */
     private static final Duration RELAY_CLOSES_WITHIN = Duration.ofSeconds(6);
 
+    /** A little more than the store allows its query. */
+    private static final Duration SAMPLE_WAITS = Duration.ofSeconds(6);
+
     private final Blueprint blueprint;
     private final URI source;
     private final Environment environment;
@@ -75,6 +80,7 @@ public final class Assembly {
     private final RecurringEngine recurring;
     private final Consumers consumers;
     private final @Nullable EventStore events;
+    private final Lookout lookout;
     private final Lifecycle lifecycle;
 
     /** @throws ConfigurationException if a part is missing or does not fit the others */
@@ -115,8 +121,15 @@ public final class Assembly {
         this.events = projections == null ? null : projections.events();
         var announcer = newAnnouncer(subscriptions);
         var recorder = newRecorder(subscriptions);
-        var sources =
-                new Sampler.Sources(broker, store, consumers::states, watch, relay == null ? () -> null : relay::lanes);
+        this.lookout = newLookout();
+        var notes = newNotes();
+        var sources = new Sampler.Sources(
+                broker,
+                store,
+                consumers::states,
+                watch,
+                relay == null ? () -> null : relay::lanes,
+                () -> lookout.all(SAMPLE_WAITS));
         var sampler = new Sampler(listeners, sources, environment);
         var topology = consumers.topology().and(exchangesOf(types));
         var contact = new FirstContact(settings, environment);
@@ -138,6 +151,7 @@ public final class Assembly {
         parts.add((application.hasWork() ? Part.startedBy(watch::start) : Part.withoutStart())
                 .at(STOP_REPORTS, watch::stop));
         parts.add(Part.startedBy(sampler::start).at(STOP_CHORES, sampler::stop));
+        if (notes != null) parts.add(Part.startedBy(notes::start).at(STOP_REPORTS, notes::close));
         parts.add(Part.startedBy(retention::start).at(STOP_CHORES, retention::stop));
         parts.add(Part.startedBy(recurring::start)
                 .at(STOP_TICKS, recurring::stop)
@@ -242,6 +256,21 @@ public final class Assembly {
         return new ServiceRecorder(records, source, description, messaging.published(), environment);
     }
 
+    private Lookout newLookout() {
+        var work = new Lookout.Work(
+                consumers.topology().queues(),
+                consumers::states,
+                ageBudgets::lateMessages,
+                watch::stuck,
+                recurring::failures);
+        return new Lookout(broker, store, work, environment);
+    }
+
+    private @Nullable TroubleNotes newNotes() {
+        var records = store == null ? null : store.troubles();
+        return records == null ? null : new TroubleNotes(records, source, lookout::own, environment);
+    }
+
     private static Topology exchangesOf(MessageTypes types) {
         var topology = Topology.empty();
         for (var type : types.all()) if (type.isBound()) topology = topology.exchange(type.exchange());
@@ -314,5 +343,9 @@ public final class Assembly {
 
     public AgeBudgets ageBudgets() {
         return ageBudgets;
+    }
+
+    public Lookout lookout() {
+        return lookout;
     }
 }

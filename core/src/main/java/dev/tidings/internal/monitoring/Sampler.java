@@ -2,6 +2,7 @@ package dev.tidings.internal.monitoring;
 
 import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
+import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.spi.Broker;
@@ -42,7 +43,8 @@ public final class Sampler {
             @Nullable Store store,
             Supplier<List<ConsumerState>> consumers,
             HandlerWatch watch,
-            Supplier<@Nullable Integer> lanes) {}
+            Supplier<@Nullable Integer> lanes,
+            Supplier<List<Trouble>> troubles) {}
 
     public Sampler(Listeners listeners, Sources sources, Environment environment) {
         this.listeners = listeners;
@@ -55,7 +57,9 @@ public final class Sampler {
             BrokerStatus broker,
             List<QueueSample> queues,
             @Nullable List<Backlog> backlogs,
-            @Nullable Integer lanes) implements Sample {}
+            @Nullable Integer lanes,
+            List<Trouble> troubles)
+            implements Sample {}
 
     private record QueueLook(
             String queue,
@@ -77,8 +81,9 @@ public final class Sampler {
     }
 
     private Duration look() {
+        var troubles = sources.troubles().get();
         listeners.sampled(new Look(
-                sources.broker().status(), queues(), backlogs(), sources.lanes().get()));
+                sources.broker().status(), queues(), backlogs(), sources.lanes().get(), troubles));
         return EVERY;
     }
 

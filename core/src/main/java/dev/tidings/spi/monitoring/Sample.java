@@ -1,6 +1,7 @@
 package dev.tidings.spi.monitoring;
 
 import dev.tidings.BrokerStatus;
+import dev.tidings.Trouble;
 import dev.tidings.spi.store.Backlog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,4 +25,9 @@ public interface Sample {
     /** Returns how many lanes of the outbox this instance publishes, or null without a store. */
     @Nullable
     Integer lanes();
+
+    /** Returns the work that waits or sticks, as {@link dev.tidings.Tidings#troubles()} does. */
+    default List<Trouble> troubles() {
+        return List.of();
+    }
 }

@@ -43,7 +43,7 @@ public record Backlog(
         ACTIVE_SAGAS,
         /** Sagas that wait for a person, by name. */
         STUCK_SAGAS,
-        /** Positions of events that a live projection has not reached, by projection. */
+        /** Events that a live projection handles and has not reached, by projection. */
         PROJECTIONS
     }
 }

@@ -102,4 +102,12 @@ public interface Store {
     default @Nullable ServiceRecords serviceRecords() {
         return null;
     }
+
+    /**
+     * Returns the troubles of the stored work. Default null: health and metrics then know only those of
+     * {@link #attention()}, and instances note nothing.
+     */
+    default @Nullable TroubleRecords troubles() {
+        return null;
+    }
 }

@@ -91,6 +91,7 @@ class ContextTest {
                         "event_projector",
                         "inbox_consumer",
                         "inbox_horizon",
+                        "instance_trouble",
                         "outbox_lane",
                         "outbox_relay",
                         "recurrence",

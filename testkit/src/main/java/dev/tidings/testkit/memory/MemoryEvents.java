@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -242,10 +243,10 @@ final class MemoryEvents implements EventLog {
                 .orElse(null);
     }
 
-    /** Returns the times of the committed events after a position. */
-    Stream<Instant> timesAfter(long position) {
+    /** Returns the times of the wanted, committed events after a position. */
+    Stream<Instant> timesAfter(long position, Predicate<EventRecord> wanted) {
         return events.tailMap(position, false).values().stream()
-                .filter(event -> !writers.containsKey(event.position()))
+                .filter(event -> !writers.containsKey(event.position()) && wanted.test(event))
                 .map(event -> event.content().time());
     }
 }

@@ -9,6 +9,7 @@ import dev.tidings.eventstore.Projections;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.SwitchResult;
 import dev.tidings.spi.store.Backlog;
+import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.ProjectionLog;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -337,7 +338,8 @@ final class MemoryProjections implements ProjectionLog, Projections {
         var now = database.now();
         var shards = new ArrayList<ProjectionStatus.Shard>();
         for (var row : entry.shards) {
-            var missing = events.timesAfter(row.position).findFirst().orElse(null);
+            var missing =
+                    events.timesAfter(row.position, event -> true).findFirst().orElse(null);
             shards.add(new ProjectionStatus.Shard(
                     shards.size(),
                     row.position,
@@ -350,11 +352,22 @@ final class MemoryProjections implements ProjectionLog, Projections {
     Stream<MemoryBacklogs.Waiting> waiting() {
         return entries.entrySet().stream()
                 .filter(each -> each.getValue().isLive && !each.getValue().isRetired)
-                .flatMap(each -> events.timesAfter(each.getValue().shards.stream()
-                                .mapToLong(row -> row.position)
-                                .min()
-                                .orElse(0))
+                .flatMap(each -> events.timesAfter(
+                                each.getValue().shards.stream()
+                                        .mapToLong(row -> row.position)
+                                        .min()
+                                        .orElse(0),
+                                event -> awaits(each.getKey(), each.getValue(), event))
                         .map(time -> new MemoryBacklogs.Waiting(Backlog.Place.PROJECTIONS, each.getKey(), time)));
+    }
+
+    /** Without a definition, a projection waits for all events. */
+    private boolean awaits(String projection, Entry entry, EventRecord event) {
+        var known = definitions.getOrDefault(projection, List.of());
+        if (known.isEmpty()) return true;
+        var shard = entry.shards.get(MemoryEvents.shardOf(event.stream(), entry.shards.size()));
+        return event.position() > shard.position
+                && known.getLast().contains(event.content().type());
     }
 
     @Override

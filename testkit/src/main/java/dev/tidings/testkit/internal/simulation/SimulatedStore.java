@@ -19,6 +19,7 @@ import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.TroubleRecords;
 import dev.tidings.spi.store.Unhandled;
 import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.testkit.ForwardingStore;
@@ -167,6 +168,12 @@ public final class SimulatedStore extends ForwardingStore {
     /** Returns null: no engine reads the record, and its calls would only change the run of each seed. */
     @Override
     public @Nullable ServiceRecords serviceRecords() {
+        return null;
+    }
+
+    /** Returns null, for the same reason. */
+    @Override
+    public @Nullable TroubleRecords troubles() {
         return null;
     }
 

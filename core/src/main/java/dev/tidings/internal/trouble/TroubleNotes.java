@@ -1,0 +1,90 @@
+package dev.tidings.internal.trouble;
+
+import dev.tidings.Trouble;
+import dev.tidings.UnavailableException;
+import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.store.TroubleRecords;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notes the troubles that only this instance knows in the store, so that the doctor and the console see them. An
+ * instance without such troubles runs no statement.
+ */
+public final class TroubleNotes {
+
+    private static final Logger log = LoggerFactory.getLogger(TroubleNotes.class);
+
+    private static final Duration EVERY = Duration.ofSeconds(5);
+
+    /** The note of an instance that has died disappears after this time. */
+    private static final Duration VALIDITY = Duration.ofSeconds(30);
+
+    private static final Duration ENDS_WITHIN = Duration.ofSeconds(1);
+
+    private final TroubleRecords records;
+    private final String instance;
+    private final Supplier<List<Trouble>> own;
+    private final BackgroundTask task;
+    private volatile boolean mayHaveNote;
+
+    public TroubleNotes(TroubleRecords records, URI source, Supplier<List<Trouble>> own, Environment environment) {
+        this.records = records;
+        this.instance = nameOf(source, environment);
+        this.own = own;
+        this.task = BackgroundTask.of("tidings-troubles", environment, new FailurePauses(EVERY, EVERY), new Pass());
+    }
+
+    /** The host leads a person to the log. Containers have its name in the environment, and a look-up could block. */
+    private static String nameOf(URI source, Environment environment) {
+        var host = System.getenv("HOSTNAME");
+        return source + "/" + (host == null ? "" : host + "/")
+                + ProcessHandle.current().pid() + "/"
+                + Integer.toHexString(environment.random().nextInt());
+    }
+
+    public void start() {
+        task.start();
+    }
+
+    /** Deletes the note, if the database answers soon. Otherwise the note expires. */
+    public void close() {
+        task.stop();
+        try {
+            if (mayHaveNote && !task.awaitEnd(ENDS_WITHIN)) task.interrupt();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Pass implements BackgroundTask.Pass {
+
+        @Override
+        public Duration run() {
+            note(own.get());
+            return EVERY;
+        }
+
+        @Override
+        public void end(boolean interrupted) {
+            if (!interrupted) note(List.of());
+        }
+    }
+
+    private void note(List<Trouble> troubles) {
+        if (troubles.isEmpty() && !mayHaveNote) return;
+        mayHaveNote = true;
+        try {
+            records.note(instance, troubles, VALIDITY);
+            mayHaveNote = !troubles.isEmpty();
+        } catch (UnavailableException e) { // other parts report the outage
+            log.debug("troubles not noted: {}", e.toString());
+        }
+    }
+}
