@@ -1,4 +1,5 @@
 # Alerts for services that use Tidings. Each one names a symptom that somebody has to look at.
+# The gauge tidings_trouble has a series for each entry of docs/operations/troubles.md, while that trouble lasts.
 # Gauges that describe the database come from every instance of a service: max by (...) counts them once.
 groups:
   - name: tidings
@@ -18,10 +19,12 @@ groups:
           summary: "{{ $labels.job }}: the oldest message of {{ $labels.messaging_destination_name }} has waited {{ $value | humanizeDuration }}, longer than its age budget"
           action: "Run ./tidings doctor. Is a handler slow or failing, or does a message wait behind a failed one?"
       - alert: TidingsDeadLetters
-        expr: sum by (job, messaging_destination_name, reason) (increase(tidings_deadletters_total[10m])) > 0
+        # The first gauge counts the newest dead letters, with their reasons. The second one counts the oldest.
+        expr: max by (job, messaging_destination_name, reason) (tidings_trouble{code=~"dead-letters|broker-dead-letters"}) or on (job, messaging_destination_name) max by (job, messaging_destination_name) (tidings_pending{place="dead-letters"}) > 0
+        for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.job }}: new dead letters in {{ $labels.messaging_destination_name }} ({{ $labels.reason }})"
+          summary: "{{ $labels.job }}: {{ $value }} dead letters wait in {{ $labels.messaging_destination_name }}{{ with $labels.reason }} ({{ . }}){{ end }}"
           action: "Run ./tidings dlq list. Replay them when the cause is fixed."
       - alert: TidingsSubjectsBlocked
         expr: max by (job, messaging_destination_name) (tidings_oldest_age_seconds{place="blocked"}) > 600
@@ -36,7 +39,8 @@ groups:
           summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} are stuck, with steps that are not undone"
           action: "Run ./tidings saga list --status stuck. Fix the cause, then resume or skip the step."
       - alert: TidingsCircuitBreakerOpen
-        expr: max by (job, messaging_destination_name) (tidings_circuitbreaker_state{state="open"}) == 1
+        # A breaker that is open turns half-open for each probe.
+        expr: max by (job, messaging_destination_name) (tidings_circuitbreaker_state{state!="closed"}) == 1
         for: 2m
         labels: {severity: page}
         annotations:
@@ -57,9 +61,114 @@ groups:
           summary: "{{ $labels.instance }} is not connected to the broker"
           action: "Run ./tidings doctor. Published messages wait in the outbox meanwhile."
       - alert: TidingsSubscriptionAbsent
-        expr: max by (job, messaging_destination_name) (max_over_time(tidings_subscription_expected[1d])) unless max by (job, messaging_destination_name) (tidings_subscription_expected)
+        expr: max by (job, messaging_destination_name) (max_over_time(tidings_subscription_expected[1d])) unless max by (job, messaging_destination_name) (tidings_subscription_expected) or max by (job, messaging_destination_name) (tidings_trouble{code="queue-unconsumed"})
         for: 5m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: nobody consumes {{ $labels.messaging_destination_name }} any more"
-          action: "Start an instance. If the subscription was removed on purpose, delete its queue and silence this alert for a day."
+          action: "Start an instance, or read the log of one that runs. If the subscription was removed on purpose, delete its queue and silence this alert for a day."
+      - alert: TidingsMessagesHeld
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="rows-held"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: the broker refuses {{ $value }} messages {{ $labels.messaging_destination_name }}, or they have no queue"
+          action: "Run ./tidings doctor. It says why. The messages leave when the cause is gone."
+      - alert: TidingsMessagesGivenUp
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="rows-given-up"})
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the relay has given up {{ $value }} replies {{ $labels.messaging_destination_name }}"
+          action: "Run ./tidings doctor. Send them again, or delete them."
+      - alert: TidingsRetriesStuck
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="retries-stuck"})
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} retries of {{ $labels.messaging_destination_name }} are overdue"
+          action: "Run ./tidings doctor. Is the queue paused, its circuit breaker open, or its consumer gone?"
+      - alert: TidingsSagaFailing
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="sagas-failing"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} fail again and again"
+          action: "Run ./tidings doctor. It shows the latest error."
+      - alert: TidingsTickFails
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="tick-fails"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: recurring message {{ $labels.messaging_destination_name }} is not published"
+          action: "Run ./tidings doctor. Remove the cause, and restart before the next tick is due."
+      - alert: TidingsTickOverdue
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="tick-overdue"})
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: nobody publishes recurring message {{ $labels.messaging_destination_name }}"
+          action: "Start an instance that has it. If it was removed on purpose, delete its row in the table recurrence."
+      - alert: TidingsQueuePaused
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="queue-paused"})
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} is still paused"
+          action: "Run ./tidings subscriptions list. Resume the queue when the reason is gone."
+      - alert: TidingsProjectionParked
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="projection-parked"})
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: projection {{ $labels.messaging_destination_name }} has parked {{ $value }} streams"
+          action: "Run ./tidings events projections. Fix the handler, then retry the streams."
+      - alert: TidingsProjectionStopped
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="projection-stopped"})
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: nobody runs projection {{ $labels.messaging_destination_name }}"
+          action: "Start an instance that has it, or run ./tidings events retire {{ $labels.messaging_destination_name }}."
+      - alert: TidingsAppendOpen
+        expr: max by (job) (tidings_trouble{code="append-open"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: an open transaction holds events back from all projections"
+          action: "Run ./tidings doctor. It names the process of the transaction."
+      - alert: TidingsHandlersStuck
+        expr: max by (job, instance, messaging_destination_name) (tidings_trouble{code="handlers-stuck"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }}: {{ $value }} handlers of {{ $labels.messaging_destination_name }} do not return"
+          action: "Search the instance's log for 'handler stuck'. Remove the cause, or restart the instance."
+      - alert: TidingsBrokerRefuses
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="broker-refuses"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: the broker refuses {{ $labels.messaging_destination_name }}"
+          action: "Run ./tidings doctor. It shows the answer of the broker, and the remedy."
+      - alert: TidingsBrokerBlocked
+        expr: max by (job) (tidings_trouble{code="broker-blocked"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: the broker takes no messages"
+          action: "Free memory or disk on the broker. Published messages wait in the outbox meanwhile."
+      - alert: TidingsDatabaseSilent
+        expr: max by (job, instance) (tidings_trouble{code="database-silent"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} gets no answer from its database"
+          action: "Is the database down, or the pool empty? Until it answers, the alerts about stored work are blind."
+      - alert: TidingsJobStalled
+        expr: max by (job) (tidings_trouble{code="job-stalled"})
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: a bulk replay or discard does not continue"
+          action: "Open the page Activity of the console. Continue the job, or cancel it."

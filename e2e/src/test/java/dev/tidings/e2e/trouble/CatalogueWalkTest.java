@@ -1,0 +1,75 @@
+package dev.tidings.e2e.trouble;
+
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+/**
+ * Causes each trouble of the catalogue, sees it in the metric, the health, the doctor, the console and the alert,
+ * applies the remedy, and sees all of them clear. The cases run side by side, on RabbitMQ and PostgreSQL.
+ */
+@Tag("faults")
+@Tag("rabbitmq")
+@Tag("prometheus")
+class CatalogueWalkTest {
+
+    /** A memory alarm stops the publishers of all vhosts, so this case waits for the others. */
+    private static final TroubleKind LAST = TroubleKind.BROKER_BLOCKED;
+
+    @TempDir
+    Path directory;
+
+    @TestFactory
+    Stream<DynamicTest> each_trouble_shows_everywhere_until_it_is_fixed() throws IOException {
+        var cases = Case.all();
+        var chosen = System.getProperty("tidings.troubles");
+        if (chosen != null) cases.keySet().removeIf(kind -> !kind.code().matches(chosen));
+        var walks = new EnumMap<TroubleKind, Future<?>>(TroubleKind.class);
+        try (var servers = new Servers(directory, cases.keySet().stream().map(CatalogueWalkTest::nameOf).toList())) {
+            try (var threads = Executors.newCachedThreadPool()) {
+                cases.forEach((kind, each) -> {
+                    if (kind != LAST) walks.put(kind, threads.submit(() -> walk(kind, each, servers)));
+                });
+            }
+            var last = cases.get(LAST);
+            if (last != null) {
+                var alone = new FutureTask<>(() -> walk(LAST, last, servers));
+                alone.run();
+                walks.put(LAST, alone);
+            }
+        }
+        return walks.entrySet().stream().map(walk -> dynamicTest(walk.getKey().code(), walk.getValue()::get));
+    }
+
+    private static String nameOf(TroubleKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    private TroubleKind walk(TroubleKind kind, Case chosen, Servers servers) throws Exception {
+        try (var ward = new Ward(nameOf(kind), servers);
+                var faces = new Faces(ward)) {
+            var remedy = chosen.cause(ward);
+
+            faces.awaitInAll(kind);
+            var troubled = new AtomicReference<List<String>>();
+            Faces.patiently().alias("alert").untilAsserted(() -> {
+                troubled.set(ward.troubledScrapes());
+                alerts(kind, ward.healthyScrape(), troubled.get()).check(directory);
+            });
+
+            remedy.apply();
+            var cleared = faces.awaitAllClear();
+            alerts(kind, ward.healthyScrape(), troubled.get())
+                    .lasts(2, List.of(cleared))
+                    .thenNothingFires()
+                    .check(directory);
+            return kind;
+        }
+    }
+
+    private static Timeline alerts(TroubleKind kind, String healthy, List<String> troubled) {
+        return new Timeline()
+                .lasts(20, List.of(healthy))
+                .thenNothingFires()
+                .lasts(30, troubled)
+                .thenFires(kind.alert());
+    }
+}

@@ -1,0 +1,155 @@
+package dev.tidings.e2e.trouble;
+
+import static dev.tidings.internal.trouble.TroubleKind.BROKER_DEAD_LETTERS;
+import static dev.tidings.internal.trouble.TroubleKind.CIRCUIT_BREAKER_OPEN;
+import static dev.tidings.internal.trouble.TroubleKind.DEAD_LETTERS;
+import static dev.tidings.internal.trouble.TroubleKind.HANDLERS_STUCK;
+import static dev.tidings.internal.trouble.TroubleKind.OVER_AGE_BUDGET;
+import static dev.tidings.internal.trouble.TroubleKind.QUEUE_LATE;
+import static dev.tidings.internal.trouble.TroubleKind.QUEUE_PAUSED;
+import static dev.tidings.internal.trouble.TroubleKind.QUEUE_UNCONSUMED;
+import static dev.tidings.internal.trouble.TroubleKind.RETRIES_STUCK;
+import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_BLOCKED;
+import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_LATE;
+import static java.util.Map.entry;
+
+import dev.tidings.e2e.trouble.Case.Remedy;
+import dev.tidings.e2e.trouble.Mail.UserCreated;
+import dev.tidings.resilience4j.Resilience4jBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+
+/** Troubles of messages that have not taken effect. */
+final class QueueCases {
+
+    private static final UserCreated ADA = new UserCreated("ada");
+
+    private QueueCases() {}
+
+    static Map<TroubleKind, Case> all() {
+        return Map.ofEntries(
+                entry(DEAD_LETTERS, QueueCases::firstMalformedMessage),
+                entry(BROKER_DEAD_LETTERS, QueueCases::malformedWithoutStore),
+                entry(RETRIES_STUCK, QueueCases::retryOfPausedQueue),
+                entry(SUBJECTS_BLOCKED, QueueCases::behindDeadLetter),
+                entry(SUBJECTS_LATE, QueueCases::behindRetry),
+                entry(QUEUE_PAUSED, QueueCases::paused),
+                entry(QUEUE_UNCONSUMED, QueueCases::stoppedConsumer),
+                entry(QUEUE_LATE, QueueCases::oldMessageInSlowHandler),
+                entry(OVER_AGE_BUDGET, QueueCases::retryBeyondBudget),
+                entry(HANDLERS_STUCK, QueueCases::handlerIgnoresTimeout),
+                entry(CIRCUIT_BREAKER_OPEN, QueueCases::breakerWithSlowProbes));
+    }
+
+    private static Remedy firstMalformedMessage(Ward ward) throws Exception {
+        var tidings = ward.start();
+        ward.publishMalformed();
+        return () -> tidings.deadLetters().discard(UnhandledFilter.ALL, "nobody can read it");
+    }
+
+    private static Remedy malformedWithoutStore(Ward ward) throws Exception {
+        ward.start();
+        ward.restartWithoutStore();
+        ward.publishMalformed();
+        return () -> {
+            ward.onBroker(channel -> channel.queuePurge(Mail.QUEUE + ".dlq"));
+            ward.restart();
+        };
+    }
+
+    /** Leaves a message that waits for a retry. */
+    private static Remedy failOnce(Ward ward) {
+        ward.mail.fail(new IllegalStateException("the mail server says no"));
+        ward.publish(ADA);
+        ward.change("update {schema}.unhandled set came_at = came_at where state = 'RETRY'");
+        return () -> {
+            ward.mail.work();
+            ward.tidings().retries().retryNow(UnhandledFilter.ALL);
+        };
+    }
+
+    private static Remedy retryOfPausedQueue(Ward ward) throws Exception {
+        var tidings = ward.start();
+        failOnce(ward);
+        tidings.pauses().pause(Mail.QUEUE, "the mail server moves");
+        ward.onBroker(channel -> Faces.patiently().until(() -> channel.consumerCount(Mail.QUEUE) == 0));
+        ward.change("update {schema}.unhandled set due_at = now() - interval '5 minutes'");
+        return () -> {
+            ward.mail.work();
+            tidings.pauses().resume(Mail.QUEUE);
+        };
+    }
+
+    private static void waitBehind(Ward ward) {
+        ward.publish(ADA);
+        ward.change("update {schema}.unhandled set came_at = now() - interval '11 minutes' where state = 'BEHIND'");
+    }
+
+    private static Remedy behindDeadLetter(Ward ward) throws Exception {
+        var tidings = ward.start(builder -> builder.subscribe(ward.mail.subscription().ordered()));
+        ward.mail.fail(new IllegalArgumentException("no address"));
+        ward.publish(ADA);
+        waitBehind(ward);
+        return () -> {
+            ward.mail.work();
+            tidings.deadLetters().discard(UnhandledFilter.ALL, "it has no address");
+        };
+    }
+
+    private static Remedy behindRetry(Ward ward) throws Exception {
+        ward.start(builder -> builder.subscribe(ward.mail.subscription().ordered()));
+        var remedy = failOnce(ward);
+        waitBehind(ward);
+        return remedy;
+    }
+
+    private static Remedy paused(Ward ward) throws Exception {
+        var pauses = ward.start().pauses();
+        pauses.pause(Mail.QUEUE, "the mail server moves");
+        return () -> pauses.resume(Mail.QUEUE);
+    }
+
+    private static Remedy stoppedConsumer(Ward ward) throws Exception {
+        ward.start().stopConsuming();
+        ward.publish(ADA);
+        return ward::restart;
+    }
+
+    private static Remedy oldMessageInSlowHandler(Ward ward) throws Exception {
+        var tidings = ward.start();
+        ward.mail.hang();
+        tidings.publisher().publish(ADA, PublishOptions.none().time(Instant.now().minusSeconds(300)));
+        return ward.mail::work;
+    }
+
+    private static Remedy retryBeyondBudget(Ward ward) throws Exception {
+        ward.start(builder -> builder.subscribe(ward.mail.subscription().ageBudget(Duration.ofSeconds(5))));
+        return failOnce(ward);
+    }
+
+    private static Remedy handlerIgnoresTimeout(Ward ward) throws Exception {
+        ward.start(builder -> builder.subscribe(ward.mail.subscription().timeout(Duration.ofSeconds(1))));
+        ward.mail.hang();
+        ward.publish(ADA);
+        return ward.mail::work;
+    }
+
+    /** The breaker opens, and is half-open as long as its probe takes. */
+    private static Remedy breakerWithSlowProbes(Ward ward) throws Exception {
+        var config = CircuitBreakerConfig.custom()
+                .slidingWindowSize(1)
+                .permittedNumberOfCallsInHalfOpenState(1)
+                .slowCallDurationThreshold(Duration.ofHours(1))
+                .waitDurationInOpenState(Duration.ofHours(1));
+        var breaker = CircuitBreaker.of("mail", config.build());
+        ward.start(builder -> builder.subscribe(ward.mail.subscription().circuitBreaker(Resilience4jBreaker.of(breaker))));
+        ward.mail.fail(new ConnectException("the mail server is away"));
+        ward.publish(ADA);
+        ward.alternateWith("state=\"open\"} 1.0");
+        ward.mail.hang();
+        ward.publish(ADA);
+        breaker.transitionToHalfOpenState();
+        ward.alternateWith("state=\"half-open\"} 1.0");
+        return ward.mail::work;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.tidings.e2e.trouble;
+
+import static dev.tidings.internal.trouble.TroubleKind.SAGAS_FAILING;
+import static dev.tidings.internal.trouble.TroubleKind.SAGAS_OVERDUE;
+import static dev.tidings.internal.trouble.TroubleKind.SAGAS_STUCK;
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.Command;
+import dev.tidings.e2e.trouble.Case.Remedy;
+
+/** Troubles of sagas. Their one command never gets an answer. */
+final class SagaCases {
+
+    @EventType("show.wanted")
+    record Wanted(@Subject String show) {}
+
+    @CommandType("seat.book")
+    record BookSeat(@Subject String show) implements Command<Booked> {}
+
+    @ReplyType("seat.booked")
+    record Booked() {}
+
+    record Booking(String show) {}
+
+    private static final Duration AT_ONCE = Duration.ofMillis(100);
+
+    private SagaCases() {}
+
+    static Map<TroubleKind, Case> all() {
+        return Map.of(
+                SAGAS_STUCK, SagaCases::irreversibleStep,
+                SAGAS_FAILING, SagaCases::compensationThrows,
+                SAGAS_OVERDUE, SagaCases::nobodyRunsIt);
+    }
+
+    private static Saga<Booking> show() {
+        return Saga.named("show", 1, Booking.class).startedBy(Wanted.class, Wanted::show, wanted -> new Booking(wanted.show()));
+    }
+
+    private static BookSeat seat(Booking booking) {
+        return new BookSeat(booking.show());
+    }
+
+    private static Tidings begin(Ward ward, Saga<Booking> saga) throws Exception {
+        var seats = Subscription.of("seats.queue")
+                .retry(Backoff.fixed(Duration.ofHours(1)))
+                .answer(BookSeat.class, (message, tx) -> {
+                    throw new IllegalStateException("the box office is closed");
+                });
+        var tidings = ward.start(builder -> builder.saga(saga).subscribe(seats));
+        ward.publish(new Wanted("Hamlet"));
+        return tidings;
+    }
+
+    private static Remedy request(Tidings tidings, SagaRequest request) {
+        var sagas = tidings.sagas();
+        return () -> sagas.request(requireNonNull(sagas.find("show", "Hamlet")).id(), request, "done by hand");
+    }
+
+    private static Remedy irreversibleStep(Ward ward) throws Exception {
+        var saga = show().step("seat", BookSeat.class, SagaCases::seat, step -> step.irreversible().timeout(AT_ONCE).retry(Backoff.none()));
+        return request(begin(ward, saga), SagaRequest.SKIP);
+    }
+
+    private static Remedy compensationThrows(Ward ward) throws Exception {
+        var saga = show().local("note", (state, tx) -> state, (state, tx) -> {
+                    ward.mail.send();
+                    return state;
+                })
+                .step("seat", BookSeat.class, SagaCases::seat, step -> step.readOnly().timeout(AT_ONCE).retry(Backoff.none()));
+        ward.mail.fail(new IllegalStateException("the note cannot be deleted"));
+        begin(ward, saga);
+        ward.change("update {schema}.saga set due_at = now() where failures = 1");
+        ward.change("update {schema}.saga set due_at = now() where failures >= 2");
+        return () -> {
+            ward.mail.work();
+            ward.change("update {schema}.saga set due_at = now() where failures > 0 or status = 'COMPENSATED'");
+        };
+    }
+
+    private static Remedy nobodyRunsIt(Ward ward) throws Exception {
+        var tidings = begin(ward, show().step("seat", BookSeat.class, SagaCases::seat, step -> step.readOnly().timeout(Duration.ofHours(1))));
+        Faces.patiently().until(() -> tidings.sagas().find("show", "Hamlet") != null);
+        tidings.stopConsuming();
+        ward.change("update {schema}.saga set due_at = now() - interval '5 minutes'");
+        return ward::restart;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.tidings.e2e.trouble;
+
+import static dev.tidings.internal.trouble.TroubleKind.BROKER_BLOCKED;
+import static dev.tidings.internal.trouble.TroubleKind.BROKER_DISCONNECTED;
+import static dev.tidings.internal.trouble.TroubleKind.BROKER_REFUSES;
+import static dev.tidings.internal.trouble.TroubleKind.DATABASE_SILENT;
+import static dev.tidings.internal.trouble.TroubleKind.LANES_OWNERLESS;
+
+import dev.tidings.e2e.trouble.Case.Remedy;
+import dev.tidings.e2e.trouble.Mail.UserCreated;
+import dev.tidings.testkit.rabbit.FreePort;
+import dev.tidings.torture.proxy.FaultProxy;
+import dev.tidings.torture.proxy.Protocol;
+
+/** Troubles between an instance and its servers. */
+final class ServerCases {
+
+    private ServerCases() {}
+
+    static Map<TroubleKind, Case> all() {
+        return Map.of(
+                BROKER_DISCONNECTED, ward -> cutOff(ward, Protocol.AMQP),
+                LANES_OWNERLESS, ward -> cutOff(ward, Protocol.AMQP),
+                DATABASE_SILENT, ward -> cutOff(ward, Protocol.POSTGRES),
+                BROKER_REFUSES, ServerCases::noRightToWrite,
+                BROKER_BLOCKED, ServerCases::memoryAlarm);
+    }
+
+    /** Only this instance loses the server. */
+    private static Remedy cutOff(Ward ward, Protocol protocol) throws Exception {
+        int broker = ward.servers().rabbit().port();
+        int database = ward.servers().database().port();
+        int server = protocol == Protocol.AMQP ? broker : database;
+        var target = new AtomicInteger(server);
+        var proxy = ward.closeLater(new FaultProxy(ward.name(), target::get, protocol));
+        if (protocol == Protocol.AMQP) ward.connectTo(proxy.port(), database);
+        else ward.connectTo(broker, proxy.port());
+        ward.start();
+        target.set(FreePort.take());
+        proxy.reset();
+        return () -> target.set(server);
+    }
+
+    private static Remedy noRightToWrite(Ward ward) throws Exception {
+        var rabbit = ward.servers().rabbit();
+        ward.start();
+        rabbit.ctl("set_permissions", "-p", ward.name(), "guest", ".*", "^$", ".*");
+        ward.publish(new UserCreated("ada"));
+        return () -> {
+            rabbit.ctl("set_permissions", "-p", ward.name(), "guest", ".*", ".*", ".*");
+            ward.service().update(OutboxCases.TRY_HELD_ROWS_NOW);
+        };
+    }
+
+    private static Remedy memoryAlarm(Ward ward) throws Exception {
+        var rabbit = ward.servers().rabbit();
+        var tidings = ward.start();
+        rabbit.ctl("set_vm_memory_high_watermark", "0.000001");
+        // The broker tells a connection of the alarm when it publishes.
+        Faces.patiently().until(() -> {
+            ward.publish(new UserCreated("ada"));
+            return tidings.status() instanceof BrokerStatus.Blocked;
+        });
+        return () -> rabbit.ctl("set_vm_memory_high_watermark", "0.9");
+    }
+}

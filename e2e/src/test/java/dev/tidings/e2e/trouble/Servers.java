@@ -1,0 +1,60 @@
+package dev.tidings.e2e.trouble;
+
+import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
+
+/** One RabbitMQ with a vhost for each case, and one PostgreSQL. */
+final class Servers implements AutoCloseable {
+
+    private final RabbitNode rabbit;
+    private final EmbeddedDatabase database;
+    private final HikariDataSource forPeople;
+
+    Servers(Path directory, List<String> vhosts) throws IOException {
+        var definitions = Map.of(
+                "vhosts", vhosts.stream().map(name -> Map.of("name", name)).toList(),
+                "permissions",
+                        vhosts.stream()
+                                .map(name -> Map.of("user", "guest", "vhost", name, "configure", ".*", "write", ".*", "read", ".*"))
+                                .toList());
+        var file = Files.writeString(directory.resolve("definitions.json"), JsonMapper.shared().writeValueAsString(definitions));
+        database = EmbeddedDatabase.at(directory.resolve("database"))
+                .programs(SharedPrograms.POSTGRESQL)
+                .port(0)
+                .start();
+        forPeople = pool(database.port(), 10);
+        rabbit = RabbitNode.start();
+        rabbit.ctl("import_definitions", file.toString());
+    }
+
+    RabbitNode rabbit() {
+        return rabbit;
+    }
+
+    EmbeddedDatabase database() {
+        return database;
+    }
+
+    /** Returns the connections of the consoles and of the test itself. */
+    DataSource forPeople() {
+        return forPeople;
+    }
+
+    HikariDataSource pool(int port, int size) {
+        var config = new HikariConfig();
+        config.setJdbcUrl(database.jdbcUrl().replace(":" + database.port() + "/", ":" + port + "/"));
+        config.setUsername(database.user());
+        config.setPassword(database.password());
+        config.setMaximumPoolSize(size);
+        config.setMinimumIdle(1);
+        return new HikariDataSource(config);
+    }
+
+    @Override
+    public void close() {
+        try (rabbit;
+                database) {
+            forPeople.close();
+        }
+    }
+}
