@@ -2,6 +2,7 @@ package dev.tidings.internal.monitoring;
 
 import dev.tidings.CircuitBreaker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,4 +19,16 @@ public record ConsumerState(
         CircuitBreaker.@Nullable State circuitBreaker,
         @Nullable Duration ageBudget,
         List<HeldMessage> held,
-        LastEmpty lastEmpty) {}
+        LastEmpty lastEmpty) {
+
+    /** Returns how long the oldest delivery has waited; zero if there is none, or if none has a known age. */
+    public Duration longestWait(Instant now) {
+        var earliest = now;
+        for (var message : held) {
+            var published = message.published(now);
+            var since = published == null ? message.notBefore() : published;
+            if (since != null && since.isBefore(earliest)) earliest = since;
+        }
+        return Duration.between(earliest, now);
+    }
+}

@@ -136,8 +136,7 @@ public final class Lookout {
     }
 
     private Stream<Trouble> late(ConsumerState consumer) {
-        return Stream.ofNullable(consumer.oldest())
-                .map(published -> Duration.between(published, environment.now()))
+        return Stream.of(consumer.longestWait(environment.now()))
                 .filter(age -> age.compareTo(TroubleKind.LATE_AFTER) > 0)
                 .map(age -> TroubleKind.QUEUE_LATE.late(consumer.queue(), 1, age));
     }

@@ -17,7 +17,8 @@ public enum Page {
     SAGAS,
     STUCK_SAGAS,
     EVENTS,
-    PROJECTION;
+    PROJECTION,
+    ACTIVITY;
 
     private static final String OF_PROJECTION = "projection:";
     private static final String OF_RECURRING = "recurring:";
@@ -33,6 +34,7 @@ public enum Page {
             case OUTBOX -> with("failed/outbox", "service", service);
             case SAGAS -> with(with("sagas", "service", service), "name", name);
             case STUCK_SAGAS -> with(SAGAS.address(service, name), "status", "STUCK");
+            case ACTIVITY -> with("activity", "service", service);
             case EVENTS -> with("events", "service", service);
             case PROJECTION -> with(with("events/projection", "service", service), "name", name);
         };

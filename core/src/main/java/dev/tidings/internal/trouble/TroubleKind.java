@@ -58,6 +58,7 @@ public enum TroubleKind {
             "Nobody runs a projection",
             faces("stoppedProjections", "ProjectionStopped", Page.PROJECTION)),
     APPEND_OPEN(ERROR, STORE, "An open transaction holds events back", faces("openAppend", "AppendOpen", Page.EVENTS)),
+    JOB_STALLED(WARNING, STORE, "A bulk job does not continue", faces("stalledJobs", "JobStalled", Page.ACTIVITY)),
 
     QUEUE_UNCONSUMED(
             ERROR, BROKER, "Nobody consumes a queue", faces("unconsumedQueues", "SubscriptionAbsent", Page.QUEUE)),

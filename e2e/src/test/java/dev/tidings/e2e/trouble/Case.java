@@ -1,5 +1,9 @@
 package dev.tidings.e2e.trouble;
 
+import dev.tidings.internal.trouble.TroubleKind;
+import java.util.EnumMap;
+import java.util.Map;
+
 /** Starts a healthy service, and causes one trouble in it. */
 interface Case {
 

@@ -2,6 +2,15 @@ package dev.tidings.e2e.trouble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.internal.trouble.TroubleKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
 /** No entry of the catalogue is missing from the walk, the alerts or the documentation. */
 class CatalogueTest {
 
@@ -14,18 +23,26 @@ class CatalogueTest {
 
     @Test
     void the_rules_have_the_alerts_of_the_catalogue_and_no_others() throws IOException {
-        var alerts = Pattern.compile("alert: (\\w+)").matcher(Files.readString(Timeline.RULES)).results().map(found -> found.group(1));
+        var alerts = Pattern.compile("alert: (\\w+)")
+                .matcher(Files.readString(Timeline.RULES))
+                .results()
+                .map(found -> found.group(1));
 
         assertThat(alerts)
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(TroubleKind.values()).map(TroubleKind::alert).distinct().toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.of(TroubleKind.values())
+                        .map(TroubleKind::alert)
+                        .distinct()
+                        .toList());
     }
 
     @Test
     void the_page_of_troubles_has_a_row_for_each_entry() throws IOException {
-        var rows = Files.readAllLines(OPERATIONS.resolve("troubles.md")).stream().filter(line -> line.contains("](on-call.md#"));
+        var rows = Files.readAllLines(OPERATIONS.resolve("troubles.md")).stream()
+                .filter(line -> line.contains("](on-call.md#"));
 
-        assertThat(rows).containsExactlyElementsOf(Stream.of(TroubleKind.values()).map(CatalogueTest::row).toList());
+        assertThat(rows)
+                .containsExactlyElementsOf(
+                        Stream.of(TroubleKind.values()).map(CatalogueTest::row).toList());
     }
 
     private static String row(TroubleKind kind) {
@@ -37,13 +54,16 @@ class CatalogueTest {
                         kind.healthKey(),
                         kind.alert(),
                         kind.alert().toLowerCase(Locale.ROOT),
-                        kind.whyUnseenInConsole() == null ? "`" + kind.page("", "").replaceAll("\\?.*", "") + "`" : "none");
+                        kind.whyUnseenInConsole() == null
+                                ? "`" + kind.page("service", "name").replaceAll("\\?.*", "") + "`"
+                                : "none");
     }
 
     @Test
     void the_page_of_the_doctor_explains_each_finding() throws IOException {
         var page = Files.readString(OPERATIONS.resolve("doctor.md"));
 
-        assertThat(TroubleKind.values()).allSatisfy(kind -> assertThat(page).contains("\n| `" + kind.findingCode() + "` |"));
+        assertThat(TroubleKind.values())
+                .allSatisfy(kind -> assertThat(page).contains("\n| `" + kind.findingCode() + "` |"));
     }
 }

@@ -2,6 +2,22 @@ package dev.tidings.e2e.trouble;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.tidings.internal.trouble.TroubleKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
 /**
  * Causes each trouble of the catalogue, sees it in the metric, the health, the doctor, the console and the alert,
  * applies the remedy, and sees all of them clear. The cases run side by side, on RabbitMQ and PostgreSQL.
@@ -23,7 +39,9 @@ class CatalogueWalkTest {
         var chosen = System.getProperty("tidings.troubles");
         if (chosen != null) cases.keySet().removeIf(kind -> !kind.code().matches(chosen));
         var walks = new EnumMap<TroubleKind, Future<?>>(TroubleKind.class);
-        try (var servers = new Servers(directory, cases.keySet().stream().map(CatalogueWalkTest::nameOf).toList())) {
+        try (var servers = new Servers(
+                directory,
+                cases.keySet().stream().map(CatalogueWalkTest::nameOf).toList())) {
             try (var threads = Executors.newCachedThreadPool()) {
                 cases.forEach((kind, each) -> {
                     if (kind != LAST) walks.put(kind, threads.submit(() -> walk(kind, each, servers)));

@@ -9,15 +9,27 @@ import dev.tidings.console.Console;
 import dev.tidings.console.web.Request;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.User;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.HttpEndpoint;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.doctor.Doctor;
 import dev.tidings.operations.doctor.Finding;
 import dev.tidings.operations.services.Services;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.awaitility.core.ConditionFactory;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The metric, the health, the doctor and the console of one service. */
 final class Faces implements AutoCloseable {
@@ -39,9 +51,11 @@ final class Faces implements AutoCloseable {
     }
 
     void awaitInAll(TroubleKind kind) throws IOException {
-        patiently().alias("metric").untilAsserted(() ->
-                assertThat(ward.scrape().lines().filter(line -> line.startsWith("tidings_trouble{")))
-                        .anyMatch(line -> line.contains("code=\"" + kind.code() + "\"")));
+        patiently()
+                .alias("metric")
+                .untilAsserted(
+                        () -> assertThat(ward.scrape().lines().filter(line -> line.startsWith("tidings_trouble{")))
+                                .anyMatch(line -> line.contains("code=\"" + kind.code() + "\"")));
         patiently().alias("health").untilAsserted(() -> {
             var health = ward.health();
             assertThat(health.getDetails()).containsKey(kind.healthKey());
@@ -62,18 +76,24 @@ final class Faces implements AutoCloseable {
 
     private void awaitInConsole(Finding finding) {
         var address = String.valueOf(finding.page());
-        patiently().alias("console").untilAsserted(() -> assertThat(page("")
-                        .select("li.finding[data-code=" + finding.code() + "][data-service=" + ward.name() + "] a")
-                        .eachAttr("href"))
-                .contains(address));
-        assertThat(page(address).text()).as(address).contains(finding.subject().isEmpty() ? ward.name() : "");
+        patiently()
+                .alias("console")
+                .untilAsserted(() -> assertThat(page("").select("li.finding[data-code=" + finding.code()
+                                        + "][data-service=" + ward.name() + "] a")
+                                .eachAttr("href"))
+                        .contains(address));
+        assertThat(page(address).select("main h1")).as(address).isNotEmpty();
     }
 
     /** @return a scrape without trouble */
     String awaitAllClear() {
         var scrape = ward.awaitHealthy();
-        patiently().alias("doctor").untilAsserted(() -> assertThat(doctor(List.of())).isEmpty());
-        patiently().alias("console").untilAsserted(() -> assertThat(page("").select("li.finding")).isEmpty());
+        patiently()
+                .alias("doctor")
+                .untilAsserted(() -> assertThat(doctor(List.of())).isEmpty());
+        patiently()
+                .alias("console")
+                .untilAsserted(() -> assertThat(page("").select("li.finding")).isEmpty());
         return scrape;
     }
 
@@ -84,8 +104,11 @@ final class Faces implements AutoCloseable {
                 "TIDINGS_DATABASE_URL", database.jdbcUrl(),
                 "TIDINGS_DATABASE_USER", database.user(),
                 "TIDINGS_DATABASE_PASSWORD", database.password()));
-        var request = new Doctor.Request(List.of(ward.name()), List.of(), Set.of(), health, null, TroubleKind.LATE_AFTER);
-        return new Doctor(environment, request, InstantSource.system()).diagnose().findings();
+        var request =
+                new Doctor.Request(List.of(ward.name()), List.of(), Set.of(), health, null, TroubleKind.LATE_AFTER);
+        return new Doctor(environment, request, InstantSource.system())
+                .diagnose()
+                .findings();
     }
 
     private Document page(String address) {
@@ -118,7 +141,8 @@ final class Faces implements AutoCloseable {
         });
         server.start();
         ward.closeLater(() -> server.stop(0));
-        return Objects.requireNonNull(HttpEndpoint.parse("http://127.0.0.1:" + server.getAddress().getPort() + "/"));
+        return Objects.requireNonNull(
+                HttpEndpoint.parse("http://127.0.0.1:" + server.getAddress().getPort() + "/"));
     }
 
     @Override

@@ -1,5 +1,13 @@
 package dev.tidings.e2e.trouble;
 
+import dev.tidings.Backoff;
+import dev.tidings.EventType;
+import dev.tidings.Subject;
+import dev.tidings.Subscription;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
 /** A subscription whose handler the test makes fail or hang. */
 final class Mail {
 

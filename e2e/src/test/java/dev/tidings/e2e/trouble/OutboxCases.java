@@ -1,21 +1,29 @@
 package dev.tidings.e2e.trouble;
 
 import static dev.tidings.internal.trouble.TroubleKind.OUTBOX_OLD;
-import static dev.tidings.internal.trouble.TroubleKind.ROWS_HELD;
 import static dev.tidings.internal.trouble.TroubleKind.ROWS_GIVEN_UP;
+import static dev.tidings.internal.trouble.TroubleKind.ROWS_HELD;
 import static dev.tidings.internal.trouble.TroubleKind.SCHEDULE_OVERDUE;
 import static dev.tidings.internal.trouble.TroubleKind.TICK_FAILS;
 import static dev.tidings.internal.trouble.TroubleKind.TICK_OVERDUE;
 
+import dev.tidings.Recurring;
+import dev.tidings.Subscription;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.e2e.trouble.SagaCases.BookSeat;
 import dev.tidings.e2e.trouble.SagaCases.Booked;
+import dev.tidings.internal.trouble.TroubleKind;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Troubles of messages that have not left. */
 final class OutboxCases {
 
-    static final String TRY_HELD_ROWS_NOW = "update {schema}.outbox set held_until = now() where held_until is not null";
+    static final String TRY_HELD_ROWS_NOW =
+            "update {schema}.outbox set held_until = now() where held_until is not null";
 
     private OutboxCases() {}
 
@@ -33,8 +41,8 @@ final class OutboxCases {
         ward.start(builder -> builder.types(BookSeat.class));
         ward.publish(new BookSeat("Hamlet"));
         return () -> {
-            ward.restart(builder ->
-                    builder.subscribe(Subscription.of("seats.queue").answer(BookSeat.class, (message, tx) -> new Booked())));
+            ward.restart(builder -> builder.subscribe(
+                    Subscription.of("seats.queue").answer(BookSeat.class, (message, tx) -> new Booked())));
             ward.service().update(TRY_HELD_ROWS_NOW);
         };
     }
@@ -66,8 +74,8 @@ final class OutboxCases {
 
     private static Remedy tickThrows(Ward ward) throws Exception {
         var fails = new AtomicBoolean();
-        ward.start(builder -> builder.recurring(
-                Recurring.of("report", "*/5 * * * * *", ZoneOffset.UTC, UserCreated.class, tick -> {
+        ward.start(builder ->
+                builder.recurring(Recurring.of("report", "*/5 * * * * *", ZoneOffset.UTC, UserCreated.class, tick -> {
                     if (fails.get()) throw new IllegalStateException("no calendar");
                     return new UserCreated("ada");
                 })));
@@ -79,10 +87,11 @@ final class OutboxCases {
     }
 
     private static Remedy nobodyTicks(Ward ward) throws Exception {
-        ward.start(builder -> builder.recurring(
-                Recurring.of("report", "0 0 0 29 2 *", ZoneOffset.UTC, UserCreated.class, tick -> new UserCreated("ada"))));
+        ward.start(builder -> builder.recurring(Recurring.of(
+                "report", "0 0 0 29 2 *", ZoneOffset.UTC, UserCreated.class, tick -> new UserCreated("ada"))));
         ward.tidings().stopConsuming();
-        ward.change("update {schema}.recurrence set last_tick = now() - interval '2 hours', next_tick = now() - interval '1 hour'");
+        ward.change(
+                "update {schema}.recurrence set last_tick = now() - interval '2 hours', next_tick = now() - interval '1 hour'");
         return ward::restart;
     }
 }

@@ -5,8 +5,17 @@ import static dev.tidings.internal.trouble.TroubleKind.PROJECTION_BEHIND;
 import static dev.tidings.internal.trouble.TroubleKind.PROJECTION_PARKED;
 import static dev.tidings.internal.trouble.TroubleKind.PROJECTION_STOPPED;
 
+import dev.tidings.Backoff;
+import dev.tidings.Tidings;
+import dev.tidings.Transaction;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
+import dev.tidings.eventstore.ExpectedVersion;
+import dev.tidings.eventstore.Projection;
+import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.trouble.TroubleKind;
+import java.util.List;
+import java.util.Map;
 
 /** Troubles of read models. */
 final class ProjectionCases {
@@ -54,7 +63,8 @@ final class ProjectionCases {
 
     private static Remedy nobodyRunsIt(Ward ward) throws Exception {
         start(ward).stopConsuming();
-        ward.change("update {schema}.event_projector set expires_at = now() - interval '5 minutes' where expires_at < now()");
+        ward.change(
+                "update {schema}.event_projector set expires_at = now() - interval '5 minutes' where expires_at < now()");
         return ward::restart;
     }
 

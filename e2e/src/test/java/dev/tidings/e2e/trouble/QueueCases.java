@@ -4,6 +4,7 @@ import static dev.tidings.internal.trouble.TroubleKind.BROKER_DEAD_LETTERS;
 import static dev.tidings.internal.trouble.TroubleKind.CIRCUIT_BREAKER_OPEN;
 import static dev.tidings.internal.trouble.TroubleKind.DEAD_LETTERS;
 import static dev.tidings.internal.trouble.TroubleKind.HANDLERS_STUCK;
+import static dev.tidings.internal.trouble.TroubleKind.JOB_STALLED;
 import static dev.tidings.internal.trouble.TroubleKind.OVER_AGE_BUDGET;
 import static dev.tidings.internal.trouble.TroubleKind.QUEUE_LATE;
 import static dev.tidings.internal.trouble.TroubleKind.QUEUE_PAUSED;
@@ -13,11 +14,26 @@ import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_BLOCKED;
 import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_LATE;
 import static java.util.Map.entry;
 
+import dev.tidings.PublishOptions;
+import dev.tidings.deadletter.ReplayPace;
+import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.job.Job;
+import dev.tidings.operations.job.JobRunner;
+import dev.tidings.operations.job.Jobs;
+import dev.tidings.operations.job.Verb;
 import dev.tidings.resilience4j.Resilience4jBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Troubles of messages that have not taken effect. */
 final class QueueCases {
@@ -30,6 +46,7 @@ final class QueueCases {
         return Map.ofEntries(
                 entry(DEAD_LETTERS, QueueCases::firstMalformedMessage),
                 entry(BROKER_DEAD_LETTERS, QueueCases::malformedWithoutStore),
+                entry(JOB_STALLED, QueueCases::replayFailsAgain),
                 entry(RETRIES_STUCK, QueueCases::retryOfPausedQueue),
                 entry(SUBJECTS_BLOCKED, QueueCases::behindDeadLetter),
                 entry(SUBJECTS_LATE, QueueCases::behindRetry),
@@ -54,6 +71,23 @@ final class QueueCases {
         return () -> {
             ward.onBroker(channel -> channel.queuePurge(Mail.QUEUE + ".dlq"));
             ward.restart();
+        };
+    }
+
+    private static Remedy replayFailsAgain(Ward ward) throws Exception {
+        var tidings = ward.start();
+        ward.mail.fail(new IllegalArgumentException("no address"));
+        tidings.inTransaction(tx -> IntStream.range(0, 30).forEach(n -> tx.publish(ADA)));
+        Faces.patiently().until(() -> tidings.deadLetters().count(UnhandledFilter.ALL) == 30);
+        var jobs = new Jobs(ward.service());
+        var id = jobs.count(UUID.randomUUID(), Verb.REPLAY, UnhandledFilter.ALL, "ada")
+                .id();
+        ward.closeLater(new JobRunner(() -> List.of(ward.service())).start());
+        Faces.patiently().until(() -> jobs.find(id).orElseThrow().state() == Job.State.COUNTED);
+        jobs.start(id, "ada", "", ReplayPace.DEFAULT);
+        return () -> {
+            jobs.cancel(id, "ada", "they have no address");
+            tidings.deadLetters().discard(UnhandledFilter.ALL, "they have no address");
         };
     }
 
@@ -86,7 +120,8 @@ final class QueueCases {
     }
 
     private static Remedy behindDeadLetter(Ward ward) throws Exception {
-        var tidings = ward.start(builder -> builder.subscribe(ward.mail.subscription().ordered()));
+        var tidings =
+                ward.start(builder -> builder.subscribe(ward.mail.subscription().ordered()));
         ward.mail.fail(new IllegalArgumentException("no address"));
         ward.publish(ADA);
         waitBehind(ward);
@@ -118,7 +153,8 @@ final class QueueCases {
     private static Remedy oldMessageInSlowHandler(Ward ward) throws Exception {
         var tidings = ward.start();
         ward.mail.hang();
-        tidings.publisher().publish(ADA, PublishOptions.none().time(Instant.now().minusSeconds(300)));
+        tidings.publisher()
+                .publish(ADA, PublishOptions.none().time(Instant.now().minusSeconds(300)));
         return ward.mail::work;
     }
 
@@ -142,7 +178,8 @@ final class QueueCases {
                 .slowCallDurationThreshold(Duration.ofHours(1))
                 .waitDurationInOpenState(Duration.ofHours(1));
         var breaker = CircuitBreaker.of("mail", config.build());
-        ward.start(builder -> builder.subscribe(ward.mail.subscription().circuitBreaker(Resilience4jBreaker.of(breaker))));
+        ward.start(
+                builder -> builder.subscribe(ward.mail.subscription().circuitBreaker(Resilience4jBreaker.of(breaker))));
         ward.mail.fail(new ConnectException("the mail server is away"));
         ward.publish(ADA);
         ward.alternateWith("state=\"open\"} 1.0");

@@ -5,8 +5,20 @@ import static dev.tidings.internal.trouble.TroubleKind.SAGAS_OVERDUE;
 import static dev.tidings.internal.trouble.TroubleKind.SAGAS_STUCK;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.Backoff;
 import dev.tidings.Command;
+import dev.tidings.CommandType;
+import dev.tidings.EventType;
+import dev.tidings.ReplyType;
+import dev.tidings.Subject;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.e2e.trouble.Case.Remedy;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.saga.Saga;
+import dev.tidings.saga.SagaRequest;
+import java.time.Duration;
+import java.util.Map;
 
 /** Troubles of sagas. Their one command never gets an answer. */
 final class SagaCases {
@@ -34,7 +46,8 @@ final class SagaCases {
     }
 
     private static Saga<Booking> show() {
-        return Saga.named("show", 1, Booking.class).startedBy(Wanted.class, Wanted::show, wanted -> new Booking(wanted.show()));
+        return Saga.named("show", 1, Booking.class)
+                .startedBy(Wanted.class, Wanted::show, wanted -> new Booking(wanted.show()));
     }
 
     private static BookSeat seat(Booking booking) {
@@ -58,7 +71,11 @@ final class SagaCases {
     }
 
     private static Remedy irreversibleStep(Ward ward) throws Exception {
-        var saga = show().step("seat", BookSeat.class, SagaCases::seat, step -> step.irreversible().timeout(AT_ONCE).retry(Backoff.none()));
+        var saga = show().step(
+                        "seat",
+                        BookSeat.class,
+                        SagaCases::seat,
+                        step -> step.irreversible().timeout(AT_ONCE).retry(Backoff.none()));
         return request(begin(ward, saga), SagaRequest.SKIP);
     }
 
@@ -67,7 +84,11 @@ final class SagaCases {
                     ward.mail.send();
                     return state;
                 })
-                .step("seat", BookSeat.class, SagaCases::seat, step -> step.readOnly().timeout(AT_ONCE).retry(Backoff.none()));
+                .step(
+                        "seat",
+                        BookSeat.class,
+                        SagaCases::seat,
+                        step -> step.readOnly().timeout(AT_ONCE).retry(Backoff.none()));
         ward.mail.fail(new IllegalStateException("the note cannot be deleted"));
         begin(ward, saga);
         ward.change("update {schema}.saga set due_at = now() where failures = 1");
@@ -79,7 +100,13 @@ final class SagaCases {
     }
 
     private static Remedy nobodyRunsIt(Ward ward) throws Exception {
-        var tidings = begin(ward, show().step("seat", BookSeat.class, SagaCases::seat, step -> step.readOnly().timeout(Duration.ofHours(1))));
+        var tidings = begin(
+                ward,
+                show().step(
+                                "seat",
+                                BookSeat.class,
+                                SagaCases::seat,
+                                step -> step.readOnly().timeout(Duration.ofHours(1))));
         Faces.patiently().until(() -> tidings.sagas().find("show", "Hamlet") != null);
         tidings.stopConsuming();
         ward.change("update {schema}.saga set due_at = now() - interval '5 minutes'");

@@ -6,11 +6,15 @@ import static dev.tidings.internal.trouble.TroubleKind.BROKER_REFUSES;
 import static dev.tidings.internal.trouble.TroubleKind.DATABASE_SILENT;
 import static dev.tidings.internal.trouble.TroubleKind.LANES_OWNERLESS;
 
+import dev.tidings.BrokerStatus;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Troubles between an instance and its servers. */
 final class ServerCases {

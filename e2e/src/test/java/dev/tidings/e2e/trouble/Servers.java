@@ -1,7 +1,17 @@
 package dev.tidings.e2e.trouble;
 
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.testkit.rabbit.RabbitNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One RabbitMQ with a vhost for each case, and one PostgreSQL. */
 final class Servers implements AutoCloseable {
@@ -15,9 +25,11 @@ final class Servers implements AutoCloseable {
                 "vhosts", vhosts.stream().map(name -> Map.of("name", name)).toList(),
                 "permissions",
                         vhosts.stream()
-                                .map(name -> Map.of("user", "guest", "vhost", name, "configure", ".*", "write", ".*", "read", ".*"))
+                                .map(name -> Map.of(
+                                        "user", "guest", "vhost", name, "configure", ".*", "write", ".*", "read", ".*"))
                                 .toList());
-        var file = Files.writeString(directory.resolve("definitions.json"), JsonMapper.shared().writeValueAsString(definitions));
+        var file = Files.writeString(
+                directory.resolve("definitions.json"), JsonMapper.shared().writeValueAsString(definitions));
         database = EmbeddedDatabase.at(directory.resolve("database"))
                 .programs(SharedPrograms.POSTGRESQL)
                 .port(0)

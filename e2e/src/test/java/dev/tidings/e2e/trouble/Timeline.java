@@ -3,10 +3,23 @@ package dev.tidings.e2e.trouble;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+
 /** Scrapes, one for each minute, on which Prometheus' own tool evaluates the shipped rules. */
 final class Timeline {
 
-    static final Path RULES = Path.of("..", "ops", "prometheus", "rules.yml").toAbsolutePath().normalize();
+    static final Path RULES =
+            Path.of("..", "ops", "prometheus", "rules.yml").toAbsolutePath().normalize();
 
     private static final Pattern SAMPLE = Pattern.compile("(tidings_\\w+)(?:\\{(.*)})? (\\S+)");
 
@@ -26,7 +39,8 @@ final class Timeline {
                 .map(SAMPLE::matcher)
                 .filter(sample -> sample.matches() && !sample.group(1).endsWith("_bucket"))
                 .forEach(sample -> series.put(
-                        sample.group(1) + "{job=\"mails\",instance=\"one\"," + Objects.toString(sample.group(2), "") + "}",
+                        sample.group(1) + "{job=\"mails\",instance=\"one\"," + Objects.toString(sample.group(2), "")
+                                + "}",
                         sample.group(3)));
         return series;
     }
@@ -65,6 +79,8 @@ final class Timeline {
 
     /** Prometheus marks a series as stale when a scrape lacks it. */
     private String values(String series) {
-        return minutes.stream().map(minute -> minute.getOrDefault(series, "stale")).collect(Collectors.joining(" "));
+        return minutes.stream()
+                .map(minute -> minute.getOrDefault(series, "stale"))
+                .collect(Collectors.joining(" "));
     }
 }

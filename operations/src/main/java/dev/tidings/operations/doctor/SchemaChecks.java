@@ -17,6 +17,7 @@ final class SchemaChecks {
     private final Check overdue;
     private final Check pauses;
     private final Check projections;
+    private final Check jobs;
     private final Check instances;
 
     SchemaChecks(Tables tables, Duration maxAge) {
@@ -29,6 +30,7 @@ final class SchemaChecks {
         this.overdue = new OverdueWork(tables);
         this.pauses = new PausedQueues(tables);
         this.projections = new ProjectionProgress(tables);
+        this.jobs = new StalledJobs(tables);
         this.instances = new InstanceNotes(tables);
     }
 
@@ -49,6 +51,7 @@ final class SchemaChecks {
                 List.of(overdue);
             case QUEUE_PAUSED -> List.of(pauses);
             case PROJECTION_PARKED, PROJECTION_BEHIND, PROJECTION_STOPPED, APPEND_OPEN -> List.of(projections);
+            case JOB_STALLED -> List.of(jobs);
             case QUEUE_LATE,
                     OVER_AGE_BUDGET,
                     CIRCUIT_BREAKER_OPEN,

@@ -313,6 +313,13 @@ create function troubles(bound int)
          where exists (select from event_projection p where p.name = o.projection and not p.is_retired)
          group by o.projection having max(o.expires_at) < now() - interval '1 minute'
         union all
+        -- The command line reports the jobs that it runs itself.
+        select 'job-stalled', '', count(*), null, why, null
+          from (select case state when 'STOPPED' then 'stopped' else 'no progress for a minute' end as why from job
+                 where started_at is not null and not attended
+                   and (state = 'STOPPED' or state = 'RUNNING' and moved_at < now() - interval '1 minute') limit bound) j
+         group by why
+        union all
         -- The committed events behind the first open append. The locks are those of event_horizon.
         select 'append-open', '', count(*), min(time), '', null
           from (select e.time from event e

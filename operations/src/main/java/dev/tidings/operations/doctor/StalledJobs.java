@@ -1,0 +1,27 @@
+package dev.tidings.operations.doctor;
+
+import dev.tidings.internal.trouble.TroubleKind;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Check that each bulk job of the console continues. */
+record StalledJobs(Tables tables) implements Check {
+
+    @Override
+    public String about() {
+        return "jobs of " + tables.schema();
+    }
+
+    @Override
+    public List<Finding> look() throws SQLException {
+        return tables.troubles(TroubleKind.JOB_STALLED).stream()
+                .map(jobs -> Finding.of(
+                        TroubleKind.JOB_STALLED,
+                        "",
+                        about(),
+                        "bulk jobs that do not continue: " + jobs.count() + ", because: " + jobs.why(),
+                        "Open the page Activity of the console. It runs the jobs, and says why one has stopped."
+                                + " Continue or cancel it there."))
+                .toList();
+    }
+}
