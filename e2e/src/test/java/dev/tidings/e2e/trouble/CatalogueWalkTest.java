@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,14 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Causes each trouble of the catalogue, sees it in the metric, the health, the doctor, the console and the alert,
  * applies the remedy, and sees all of them clear. The cases run side by side, on RabbitMQ and PostgreSQL.
+ * {@code -Dtidings.troubles=REGEX} chooses cases by their codes.
  */
 @Tag("faults")
 @Tag("rabbitmq")
 @Tag("prometheus")
 class CatalogueWalkTest {
-
-    /** A memory alarm stops the publishers of all vhosts, so this case waits for the others. */
-    private static final TroubleKind LAST = TroubleKind.BROKER_BLOCKED;
 
     @TempDir
     Path directory;
@@ -39,20 +36,10 @@ class CatalogueWalkTest {
         var chosen = System.getProperty("tidings.troubles");
         if (chosen != null) cases.keySet().removeIf(kind -> !kind.code().matches(chosen));
         var walks = new EnumMap<TroubleKind, Future<?>>(TroubleKind.class);
-        try (var servers = new Servers(
-                directory,
-                cases.keySet().stream().map(CatalogueWalkTest::nameOf).toList())) {
-            try (var threads = Executors.newCachedThreadPool()) {
-                cases.forEach((kind, each) -> {
-                    if (kind != LAST) walks.put(kind, threads.submit(() -> walk(kind, each, servers)));
-                });
-            }
-            var last = cases.get(LAST);
-            if (last != null) {
-                var alone = new FutureTask<>(() -> walk(LAST, last, servers));
-                alone.run();
-                walks.put(LAST, alone);
-            }
+        var vhosts = cases.keySet().stream().map(CatalogueWalkTest::nameOf).toList();
+        try (var servers = new Servers(directory, vhosts);
+                var threads = Executors.newCachedThreadPool()) {
+            cases.forEach((kind, each) -> walks.put(kind, threads.submit(() -> walk(kind, each, servers))));
         }
         return walks.entrySet().stream().map(walk -> dynamicTest(walk.getKey().code(), walk.getValue()::get));
     }
@@ -80,6 +67,8 @@ class CatalogueWalkTest {
                     .thenNothingFires()
                     .check(directory);
             return kind;
+        } finally {
+            servers.caseEnded();
         }
     }
 

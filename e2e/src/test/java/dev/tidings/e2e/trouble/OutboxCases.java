@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Troubles of messages that have not left. */
 final class OutboxCases {
 
-    static final String TRY_HELD_ROWS_NOW =
+    private static final String TRY_HELD_ROWS_NOW =
             "update {schema}.outbox set held_until = now() where held_until is not null";
 
     private OutboxCases() {}

@@ -26,7 +26,7 @@ final class ServerCases {
                 BROKER_DISCONNECTED, ward -> cutOff(ward, Protocol.AMQP),
                 LANES_OWNERLESS, ward -> cutOff(ward, Protocol.AMQP),
                 DATABASE_SILENT, ward -> cutOff(ward, Protocol.POSTGRES),
-                BROKER_REFUSES, ServerCases::noRightToWrite,
+                BROKER_REFUSES, ServerCases::noRightToRead,
                 BROKER_BLOCKED, ServerCases::memoryAlarm);
     }
 
@@ -45,20 +45,21 @@ final class ServerCases {
         return () -> target.set(server);
     }
 
-    private static Remedy noRightToWrite(Ward ward) throws Exception {
+    private static Remedy noRightToRead(Ward ward) throws Exception {
         var rabbit = ward.servers().rabbit();
         ward.start();
-        rabbit.ctl("set_permissions", "-p", ward.name(), "guest", ".*", "^$", ".*");
-        ward.publish(new UserCreated("ada"));
+        rabbit.ctl("set_permissions", "-p", ward.name(), "guest", ".*", ".*", "^$");
+        ward.restart();
         return () -> {
             rabbit.ctl("set_permissions", "-p", ward.name(), "guest", ".*", ".*", ".*");
-            ward.service().update(OutboxCases.TRY_HELD_ROWS_NOW);
+            ward.restart(); // the next try could be half a minute away
         };
     }
 
     private static Remedy memoryAlarm(Ward ward) throws Exception {
         var rabbit = ward.servers().rabbit();
         var tidings = ward.start();
+        ward.servers().awaitAlone(); // the alarm stops the publishers of all vhosts
         rabbit.ctl("set_vm_memory_high_watermark", "0.000001");
         // The broker tells a connection of the alarm when it publishes.
         Faces.patiently().until(() -> {

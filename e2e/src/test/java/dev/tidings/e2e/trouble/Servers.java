@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,8 +20,10 @@ final class Servers implements AutoCloseable {
     private final RabbitNode rabbit;
     private final EmbeddedDatabase database;
     private final HikariDataSource forPeople;
+    private final CountDownLatch allButOne;
 
     Servers(Path directory, List<String> vhosts) throws IOException {
+        allButOne = new CountDownLatch(vhosts.size() - 1);
         var definitions = Map.of(
                 "vhosts", vhosts.stream().map(name -> Map.of("name", name)).toList(),
                 "permissions",
@@ -37,6 +40,15 @@ final class Servers implements AutoCloseable {
         forPeople = pool(database.port(), 10);
         rabbit = RabbitNode.start();
         rabbit.ctl("import_definitions", file.toString());
+    }
+
+    void caseEnded() {
+        allButOne.countDown();
+    }
+
+    /** Waits until all other cases have ended. Only one case may call it. */
+    void awaitAlone() throws InterruptedException {
+        allButOne.await();
     }
 
     RabbitNode rabbit() {
