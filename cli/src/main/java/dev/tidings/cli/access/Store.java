@@ -211,15 +211,21 @@ public final class Store {
 
     /** Runs the work on the chosen schema, or on all schemas with complete tables. */
     public int withAll(WorkOnAll work) {
+        return withAllServices(services -> work.on(stores(services)));
+    }
+
+    /** Runs the work as {@link #withAll} does, for a verb that writes audit rows. */
+    public int withAllServices(ServicesWork work) {
         return withDatabase((database, address) -> {
             var names = schema == null ? StoreInspection.schemas(database) : List.of(schema);
-            var stores = names.stream()
-                    .map(name -> StoreInspection.of(database, name))
+            var all = names.stream()
+                    .map(name -> new Service(name, database, name))
                     .toList();
-            var whole = stores.stream()
-                    .filter(store -> store.missingTables().isEmpty())
+            var whole = all.stream()
+                    .filter(service -> service.store().missingTables().isEmpty())
                     .toList();
-            if (!whole.isEmpty()) return run(work, whole);
+            if (!whole.isEmpty()) return run(stores -> work.on(whole), stores(whole));
+            var stores = stores(all);
             return schema == null
                     ? lacksAll(address, stores)
                     : lacks(stores.getFirst(), stores.getFirst().missingTables(), database, address);
