@@ -2,7 +2,9 @@ package dev.tidings.cli.contract;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.contract.Retirement;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,15 +39,13 @@ final class RetireQueue implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.withAll(this::retire);
+        return store.withAllServices(this::retire);
     }
 
-    private int retire(List<StoreInspection> stores) {
+    private int retire(List<Service> services) throws SQLException {
+        var retirement = new Retirement(queue, earlierRelease);
         boolean known = false;
-        for (var inspected : stores)
-            known |= earlierRelease
-                    ? EarlierRelease.retire(inspected.announcements(), queue)
-                    : inspected.announcements().retire(queue);
+        for (var service : services) known |= retirement.in(service, store.who(), "");
         if (known) store.print("Retired: " + queue + ".");
         else store.complain("There are no announcements for " + queue + ".");
         return known ? Exit.DONE : Exit.NOT_SO;

@@ -6,6 +6,7 @@ import dev.tidings.cli.text.Table;
 import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.Readability;
 import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.operations.contract.EarlierRelease;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.spi.store.Announcements.Announcement;
 import java.util.ArrayList;

@@ -6,7 +6,9 @@ import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Table;
 import dev.tidings.operations.text.Ages;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.subscription.Subscriptions;
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -36,38 +38,27 @@ final class ListSubscriptions implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::list);
+        return store.withEach(this::list);
     }
 
-    private int list(StoreInspection inspected) {
-        var queues = new TreeMap<String, @Nullable Pause>();
-        for (var queue : inspected.consumers()) queues.put(queue, null);
-        for (var pause : inspected.pauses().list()) queues.put(pause.queue(), pause);
-        if (json) store.print(JsonText.indented(json(queues)));
+    private int list(Service service) {
+        var queues = new Subscriptions(service).list();
+        if (json) store.printJson(Subscriptions.json(queues));
         else if (queues.isEmpty())
             store.print(
-                    "Schema " + inspected.schema()
+                    "Schema " + service.name()
                             + " knows no queue yet. A running service reports a queue within a minute after it has handled a message.");
         else store.print(table(queues));
         return Exit.DONE;
     }
 
-    private static Table table(Map<String, @Nullable Pause> queues) {
+    private static Table table(List<Subscriptions.State> queues) {
         var table = new Table("QUEUE", "STATE", "SINCE", "WHY");
-        queues.forEach((queue, pause) -> {
-            if (pause == null) table.row(queue, "active", "-", "-");
-            else table.row(queue, "paused", Ages.text(Duration.between(pause.since(), Instant.now())), pause.why());
-        });
+        for (var each : queues) {
+            var pause = each.pause();
+            if (pause == null) table.row(each.queue(), "active", "-", "-");
+            else table.row(each.queue(), "paused", Ages.text(Duration.between(pause.since(), Instant.now())), pause.why());
+        }
         return table;
-    }
-
-    private static ObjectNode json(Map<String, @Nullable Pause> queues) {
-        var root = JsonText.object();
-        var array = root.putArray("subscriptions");
-        queues.forEach((queue, pause) -> {
-            var one = array.addObject().put("queue", queue).put("paused", pause != null);
-            if (pause != null) one.put("since", pause.since().toString()).put("why", pause.why());
-        });
-        return root;
     }
 }

@@ -2,7 +2,9 @@ package dev.tidings.cli.subscription;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.subscription.Subscriptions;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,17 +38,18 @@ final class PauseSubscription implements Callable<Integer> {
     @Override
     public Integer call() {
         if (because.isBlank()) throw store.wrong("--because needs a reason.");
-        return store.with(this::pause);
+        return store.withService(this::pause);
     }
 
-    private int pause(StoreInspection inspected) {
-        if (!inspected.pauses().pause(queue, because)) {
+    private int pause(Service service) throws SQLException {
+        var subscriptions = new Subscriptions(service);
+        if (!subscriptions.pause(queue, store.who(), because)) {
             store.complain(queue + " is already paused.");
             return Exit.NOT_SO;
         }
         store.print("Paused: " + queue + ".");
-        if (!inspected.consumers().contains(queue))
-            store.complain("No service has consumed it yet with schema " + inspected.schema() + ". Is the name right?");
+        if (!subscriptions.isKnown(queue))
+            store.complain("No service has consumed it yet with schema " + service.name() + ". Is the name right?");
         return Exit.DONE;
     }
 }

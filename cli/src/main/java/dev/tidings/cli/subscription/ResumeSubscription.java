@@ -2,7 +2,9 @@ package dev.tidings.cli.subscription;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.subscription.Subscriptions;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,11 +29,11 @@ final class ResumeSubscription implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::resume);
+        return store.withService(this::resume);
     }
 
-    private int resume(StoreInspection inspected) {
-        if (inspected.pauses().resume(queue)) {
+    private int resume(Service service) throws SQLException {
+        if (new Subscriptions(service).resume(queue, store.who(), "")) {
             store.print("Resumed: " + queue + ".");
             return Exit.DONE;
         }

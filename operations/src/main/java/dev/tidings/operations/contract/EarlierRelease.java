@@ -1,16 +1,16 @@
-package dev.tidings.cli.contract;
+package dev.tidings.operations.contract;
 
 import dev.tidings.spi.store.Announcements;
 import dev.tidings.spi.store.Announcements.Announcement;
 import java.util.List;
 
 /** Announcements of release 9e1fd961. Its instances do not renew them, so nobody can tell whether they still run. */
-final class EarlierRelease {
+public final class EarlierRelease {
 
     private EarlierRelease() {}
 
     /** Returns whether that release made the announcement, and its application has since announced with a later one. */
-    static boolean hasSuccessor(Announcement announcement, List<Announcement> all) {
+    public static boolean hasSuccessor(Announcement announcement, List<Announcement> all) {
         return all.stream().anyMatch(other -> other.application().startsWith(announcement.application() + " "));
     }
 

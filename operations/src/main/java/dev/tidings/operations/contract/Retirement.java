@@ -1,0 +1,25 @@
+package dev.tidings.operations.contract;
+
+import dev.tidings.operations.Action;
+import dev.tidings.operations.Service;
+import java.sql.SQLException;
+
+/**
+ * The removal of a service's records about a queue. It deletes no message and leaves the broker alone. A service that
+ * still uses the queue records it again within a minute.
+ *
+ * @param isOfEarlierRelease whether only the announcements of {@link EarlierRelease} go
+ */
+public record Retirement(String queue, boolean isOfEarlierRelease) {
+
+    /** @return false if the service has no such records */
+    public boolean in(Service service, String who, String why) throws SQLException {
+        var about = "queue " + queue + (isOfEarlierRelease ? ", earlier release" : "");
+        return service.act(new Action(who, "contracts retire", about, why), bound -> retire(bound) ? 1 : 0) > 0;
+    }
+
+    private boolean retire(Service service) {
+        var announcements = service.store().announcements();
+        return isOfEarlierRelease ? EarlierRelease.retire(announcements, queue) : announcements.retire(queue);
+    }
+}
