@@ -158,10 +158,15 @@ public final class Call {
 
     /** Returns the row for the audit trail, with the user's name and the value {@code why}. */
     public Action action(String what, String about) {
+        return new Action(user().name(), what, about, why());
+    }
+
+    /** Returns the user's reason for an action; empty if there is none. */
+    public String why() {
         var why = optional("why");
         if (why != null && why.length() > LONGEST_REASON)
             throw Refusal.badRequest("The reason is longer than " + LONGEST_REASON + " characters.", "Shorten it.");
-        return new Action(user().name(), what, about, why == null ? "" : why.strip());
+        return why == null ? "" : why.strip();
     }
 
     /** Renders a template whose parameters are {@code view} and {@code model}. */

@@ -3,7 +3,9 @@ package dev.tidings.console.web;
 import dev.tidings.operations.services.Services;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +18,7 @@ public final class Context implements AutoCloseable {
     private final Services services;
     private final InstantSource clock;
     private final SequencedMap<Class<?>, Object> parts = new LinkedHashMap<>();
+    private final List<Runnable> afterActions = new CopyOnWriteArrayList<>();
 
     /** @param services closed with this context */
     public Context(Services services, InstantSource clock) {
@@ -39,6 +42,15 @@ public final class Context implements AutoCloseable {
             parts.put(type, part);
         }
         return type.cast(part);
+    }
+
+    /** Calls the listener after each action, also a refused one, before the user gets the answer. */
+    public void afterEachAction(Runnable listener) {
+        afterActions.add(listener);
+    }
+
+    void actionEnded() {
+        afterActions.forEach(Runnable::run);
     }
 
     /** Closes the parts, the newest first, and then the connections. Idempotent. */

@@ -142,7 +142,11 @@ public final class Site {
             values.putAll(sent);
         }
         variables.forEach((name, value) -> values.put(name, List.of(value)));
-        return route.handler().answer(new Call(context, new View(this, request, query), values, json));
+        try {
+            return route.handler().answer(new Call(context, new View(this, request, query), values, json));
+        } finally {
+            if (route.method().equals("POST")) context.actionEnded();
+        }
     }
 
     private static void requireToken(User user, List<String> tokens) {

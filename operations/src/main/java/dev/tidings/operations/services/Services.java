@@ -66,6 +66,12 @@ public final class Services implements AutoCloseable {
         return ask(service -> service);
     }
 
+    /** Does the same as {@link #all()} for one database, in the caller's thread. */
+    public Answers<Service> in(Database database) {
+        var outage = database.look(false);
+        return outage == null ? askEach(database, service -> service) : new Answers<>(List.of(), List.of(outage));
+    }
+
     /** Returns the names of the services at the last look, also of those that are down. It asks no database. */
     public List<String> names() {
         return databases.stream()
