@@ -1,24 +1,18 @@
 package dev.tidings.cli.subscription;
 
-import dev.tidings.Pauses.Pause;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Table;
-import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.subscription.Subscriptions;
-import java.util.List;
+import dev.tidings.operations.text.Ages;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.node.ObjectNode;
 
 @Command(
         name = "list",
@@ -57,7 +51,9 @@ final class ListSubscriptions implements Callable<Integer> {
         for (var each : queues) {
             var pause = each.pause();
             if (pause == null) table.row(each.queue(), "active", "-", "-");
-            else table.row(each.queue(), "paused", Ages.text(Duration.between(pause.since(), Instant.now())), pause.why());
+            else
+                table.row(
+                        each.queue(), "paused", Ages.text(Duration.between(pause.since(), Instant.now())), pause.why());
         }
         return table;
     }

@@ -1,0 +1,60 @@
+@import dev.tidings.console.flow.FlowPage
+@import dev.tidings.console.sample.Figures
+@import dev.tidings.console.web.Formats
+@import dev.tidings.console.web.Tone
+@import dev.tidings.console.web.View
+@param View view
+@param FlowPage model
+!{var sample = model.sample(); var focus = model.focus();}
+@template.layout(view = view, title = focus == null ? "Flow" : "Flow of " + focus, content = @`@template.sample.live(view = view, sample = sample, content = @`
+  @template.ui.head(
+    title = focus == null ? "Flow" : "Flow of " + focus,
+    lead = focus == null ? "Who publishes what to whom, and where it piles up." : "Its own queues, and the queues that get its messages.",
+    parent = focus == null ? "" : "All services", parentHref = "flow",
+    actions = @`@template.sample.age(view = view, sample = sample)`)
+  @template.ui.outages(outages = sample.outages())
+  @if(focus != null && model.publishers().isEmpty())
+    @template.sample.nothing(sample = sample, title = "No service " + focus, content = @`No database that answers has this service. <a href="flow">See all services.</a>`)
+  @elseif(model.queues().isEmpty())
+    @template.sample.nothing(sample = sample, title = "No queue is known yet", content = @`A queue appears here when a service that subscribes to it has started with a store.`)
+  @else
+    @if(!sample.hasBroker())
+      @template.ui.notice(tone = Tone.NEUTRAL, content = @`The console has no address of the broker, so depths and consumers are unknown. Set <code>TIDINGS_BROKER_URI</code>.`)
+    @endif
+    !{var map = model.map();}
+    <section id="map" class="card map-card">
+      @template.flow.map(map = map)
+      <p class="card-hint">Choose a queue to pause or resume it, or a service to see only its part.@if(map.folded() > 0) The map folds ${Formats.plural(map.folded(), "queue")} that stand out less.@endif</p>
+    </section>
+    @template.ui.card(id = "queues", title = "Queues", hint = "The worst first. The age of a queue's messages is known only while an instance reports it as late.", content = @`
+      @template.ui.table(label = "Queues", head = @`<th>Queue</th><th>State</th><th class="number">Waiting</th><th class="number">Consumers</th><th class="number">Retries</th><th class="number">Dead letters</th>`, content = @`
+        @for(var queue : model.rows())@template.flow.row(view = view, queue = queue)@endfor
+      `)
+      @if(model.rows().size() < model.queues().size())
+        @template.ui.pager(text = model.rows().size() + " of " + Formats.number(model.queues().size()) + " queues. Choose a service, or ask api/v1/flow for all.")
+      @endif
+    `)
+  @endif
+  @if(!model.publishers().isEmpty())
+    @template.ui.card(id = "publishers", title = "Publishers", content = @`
+      @template.ui.table(label = "Publishers", head = @`<th>Service</th><th>Publishes</th><th>To</th><th class="number">Outbox</th><th class="number">Relays</th>`, content = @`
+        @for(var service : model.publishers())
+          <tr id="publisher-${service.name()}">
+            <th scope="row"><a href="${view.link("flow", "service", service.name())}">${service.name()}</a></th>
+            @if(!service.isRecorded())
+              <td class="muted">unknown <span class="sub">No instance of this release has started.</span></td><td class="muted">unknown</td>
+            @elseif(service.publications().isEmpty())
+              <td class="muted">nothing yet</td><td></td>
+            @else
+              !{var receivers = model.receiversOf(service);}
+              <td><a href="${view.link("contracts", "service", service.name())}">${Formats.plural(service.publications().size(), "type")}</a></td>
+              <td class="wrap">@if(receivers.isEmpty())<span class="muted">no known queue</span>@else${String.join(", ", receivers)}@endif</td>
+            @endif
+            @template.sample.waiting(waiting = service.backlogs().outbox(), href = view.link("failed/outbox", "service", service.name()))
+            <td class="number">${service.relays()}</td>
+          </tr>
+        @endfor
+      `)
+    `)
+  @endif
+`)`)

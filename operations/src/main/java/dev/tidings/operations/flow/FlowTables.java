@@ -1,0 +1,203 @@
+package dev.tidings.operations.flow;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
+
+import dev.tidings.Pauses.Pause;
+import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.flow.ServiceFlow.Backlogs;
+import dev.tidings.operations.flow.ServiceFlow.Binding;
+import dev.tidings.operations.flow.ServiceFlow.Publication;
+import dev.tidings.operations.flow.ServiceFlow.Queue;
+import dev.tidings.spi.store.Backlog;
+import dev.tidings.spi.store.Backlog.Place;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@link ServiceFlow} of one service. The cost does not grow with the number of messages. */
+public final class FlowTables {
+
+    private static final String SERVICE = """
+        select array(select consumer from {schema}.inbox_consumer),
+               (select count(*) from {schema}.outbox_relay where expires_at > clock_timestamp())""";
+
+    private static final String BACKLOGS = "select place, name, rows, waited from {schema}.backlogs(?)";
+
+    /** Leaves the contracts out, because they are large. */
+    private static final String ANNOUNCED =
+            "select distinct queue, type, version from {schema}.announcement order by queue, type, version";
+
+    /** Several applications may share a schema, and each records its own rows. */
+    private static final String QUEUES = """
+        select queue, max(saga), not bool_or(is_lasting),
+               (select max(t.age) from {schema}.instance_trouble i, unnest(i.codes, i.names, i.ages) t (code, name, age)
+                 where i.expires_at > clock_timestamp() and t.code = ? and t.name = queue)
+          from {schema}.service_queue group by queue""";
+
+    private static final String BINDINGS = """
+        select distinct queue, type, exchange, routing_key from {schema}.service_binding
+         order by queue, type, exchange, routing_key""";
+
+    private static final String PUBLICATIONS = """
+        select type, kind, exchange, routing_key, bool_or(is_observed) from {schema}.service_publication
+         group by type, kind, exchange, routing_key order by type""";
+
+    private final Map<String, Pause> pauses;
+    private final List<Counted> counted;
+    private final Map<String, List<Announced>> announced;
+    private final Map<String, Recorded> recorded = new HashMap<>();
+    private final Map<String, List<Bound>> bound = new HashMap<>();
+
+    private FlowTables(Service service) throws SQLException {
+        pauses = service.store().pauses().list().stream().collect(toMap(Pause::queue, pause -> pause));
+        counted = service.query(BACKLOGS, Counted::of, Backlog.BOUND);
+        announced = service.query(ANNOUNCED, Announced::of).stream().collect(groupingBy(Announced::queue));
+    }
+
+    public static ServiceFlow read(Service service) throws SQLException {
+        var outline = service.query(SERVICE, Outline::of).getFirst();
+        var tables = new FlowTables(service);
+        var publications = tables.readRecords(service);
+        boolean isRecorded = !publications.isEmpty() || !tables.recorded.isEmpty();
+        var queues = tables.queues(outline.consumers());
+        return new ServiceFlow(service.name(), isRecorded, outline.relays(), queues, publications, tables.totals());
+    }
+
+    private List<Publication> readRecords(Service service) throws SQLException {
+        for (var each : service.query(QUEUES, Recorded::of, TroubleKind.QUEUE_LATE.code()))
+            recorded.put(each.queue(), each);
+        bound.putAll(service.query(BINDINGS, Bound::of).stream().collect(groupingBy(Bound::queue)));
+        return service.query(
+                PUBLICATIONS,
+                row -> new Publication(
+                        row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getBoolean(5)));
+    }
+
+    private List<Queue> queues(List<String> consumers) {
+        var names = new TreeSet<>(consumers);
+        names.addAll(recorded.keySet());
+        names.addAll(announced.keySet());
+        names.addAll(pauses.keySet());
+        for (var each : counted)
+            if (each.is(Place.RETRIES) || each.is(Place.BLOCKED) || each.is(Place.DEAD_LETTERS)) names.add(each.name());
+        return names.stream().map(this::queue).toList();
+    }
+
+    private Queue queue(String name) {
+        var record = recorded.getOrDefault(name, new Recorded(name, null, false, null));
+        var dead = at(Place.DEAD_LETTERS, name);
+        return new Queue(
+                name,
+                record.saga(),
+                record.isBroadcast(),
+                pauses.get(name),
+                bindings(name),
+                at(Place.RETRIES, name).plus(at(Place.BLOCKED, name)),
+                new Waiting(dead.count(), shared(Place.DEAD_LETTERS).isMinimum(), dead.oldest()),
+                record.lateBy());
+    }
+
+    /** Announcements stand in for the bindings that an earlier release does not record. */
+    private List<Binding> bindings(String queue) {
+        var told = announced.getOrDefault(queue, List.of());
+        var bindings = new ArrayList<Binding>();
+        for (var each : bound.getOrDefault(queue, List.of()))
+            bindings.add(new Binding(each.type(), each.exchange(), each.routingKey(), versions(told, each.type())));
+        for (var each : told) {
+            var pattern = RoutePattern.announcedAs(each.type());
+            if (pattern != null) {
+                var binding = new Binding("", pattern.exchange(), pattern.pattern(), List.of());
+                if (!bindings.contains(binding)) bindings.add(binding);
+            } else if (bindings.stream().noneMatch(known -> known.type().equals(each.type()))) {
+                bindings.add(new Binding(each.type(), "", "", versions(told, each.type())));
+            }
+        }
+        return List.copyOf(bindings);
+    }
+
+    private static List<String> versions(List<Announced> told, String type) {
+        return told.stream()
+                .filter(each -> each.type().equals(type))
+                .map(Announced::version)
+                .toList();
+    }
+
+    private Backlogs totals() {
+        return new Backlogs(
+                Waiting.sum(all(Place.OUTBOX)),
+                Waiting.sum(Stream.concat(all(Place.RETRIES), all(Place.BLOCKED))),
+                shared(Place.DEAD_LETTERS),
+                Waiting.sum(all(Place.ACTIVE_SAGAS)),
+                shared(Place.STUCK_SAGAS));
+    }
+
+    /** Returns the total of a place whose count stops for all names together. */
+    private Waiting shared(Place place) {
+        var total = Waiting.sum(all(place));
+        return new Waiting(total.count(), total.count() >= Backlog.BOUND, total.oldest());
+    }
+
+    private Stream<Waiting> all(Place place) {
+        return counted.stream().filter(each -> each.is(place)).map(Counted::waiting);
+    }
+
+    private Waiting at(Place place, String name) {
+        for (var each : counted) if (each.is(place) && each.name().equals(name)) return each.waiting();
+        return Waiting.NONE;
+    }
+
+    private static @Nullable Duration age(ResultSet row, int column) throws SQLException {
+        long millis = row.getLong(column);
+        return row.wasNull() ? null : Duration.ofMillis(Math.max(0, millis));
+    }
+
+    private record Outline(List<String> consumers, int relays) {
+        static Outline of(ResultSet row) throws SQLException {
+            return new Outline(List.of((String[]) row.getArray(1).getArray()), row.getInt(2));
+        }
+    }
+
+    private record Counted(String place, String name, Waiting waiting) {
+        static Counted of(ResultSet row) throws SQLException {
+            long count = row.getLong(3);
+            return new Counted(
+                    row.getString(1), row.getString(2), new Waiting(count, count >= Backlog.BOUND, age(row, 4)));
+        }
+
+        boolean is(Place other) {
+            return place.equals(other.name());
+        }
+    }
+
+    private record Announced(String queue, String type, String version) {
+        static Announced of(ResultSet row) throws SQLException {
+            return new Announced(row.getString(1), row.getString(2), row.getString(3));
+        }
+    }
+
+    private record Recorded(
+            String queue,
+            @Nullable String saga,
+            boolean isBroadcast,
+            @Nullable Duration lateBy) {
+        static Recorded of(ResultSet row) throws SQLException {
+            return new Recorded(row.getString(1), row.getString(2), row.getBoolean(3), age(row, 4));
+        }
+    }
+
+    private record Bound(String queue, String type, String exchange, String routingKey) {
+        static Bound of(ResultSet row) throws SQLException {
+            return new Bound(row.getString(1), row.getString(2), row.getString(3), row.getString(4));
+        }
+    }
+}
