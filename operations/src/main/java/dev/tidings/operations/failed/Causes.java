@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Causes(List<Cause> list, @Nullable Long unreadFrom, boolean isCut) {
 
     /** The number of the newest letters that are read. */
-    public static final int NEWEST = 20_000;
+    public static final int NEWEST = Rows.COUNTED;
 
     private static final int OLDEST = 1_000;
     private static final int LISTED = 100;

@@ -8,22 +8,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One page of dead letters. No index serves a filter, so a page searches at most {@link Causes#NEWEST} letters.
+ * One page of dead letters. No index serves a filter, so a page searches at most {@link #SEARCHED} letters.
  *
  * @param next the position of the next page; null at the end
  * @param hasStopped whether the search reached its bound before the page was full
  */
 public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasStopped) {
 
+    public static final int SEARCHED = 30_000;
+
     /** Reads the letters in the order of their index, and ends as soon as the page is full. */
     private static final String OF_ALL = "select " + Rows.COLUMNS + """
           from (select * from {schema}.unhandled where state = '{state}' and id {beyond} ?
                  order by id {direction} limit %d) searched
-         where {filter} order by id {direction} limit {limit}""".formatted(Causes.NEWEST);
+         where {filter} order by id {direction} limit {limit}""".formatted(SEARCHED);
 
     private static final String LAST_SEARCHED = """
         select id from {schema}.unhandled where state = '{state}' and id {beyond} ?
-         order by id {direction} offset %d limit 2""".formatted(Causes.NEWEST - 1);
+         order by id {direction} offset %d limit 2""".formatted(SEARCHED - 1);
 
     /** Reads a small queue through the unique index. So its letters are found behind a flood in another queue. */
     private static final String OF_QUEUE = "select " + Rows.COLUMNS + """

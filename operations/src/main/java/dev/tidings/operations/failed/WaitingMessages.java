@@ -24,6 +24,9 @@ public record WaitingMessages(
         @Nullable Long next,
         boolean isComplete) {
 
+    /** The rows of each state that the large queues share. */
+    private static final int READ = 5_000;
+
     private static final int LEAST_OF_A_QUEUE = 100;
 
     /** No index has these rows in the order of their numbers. Each part follows the index of its state. */
@@ -55,7 +58,7 @@ public record WaitingMessages(
     private static final String STATUS = SEEN + """
         , judged as materialized (
             select state, attempts > ended as has_begun, came_at,
-                   (state = 'BEHIND' or due_at < now() - interval '1 minute') and (not blocks or (
+                   (state = 'BEHIND' or due_at < now() - interval '1 minute') and (leads or not blocks or (
                        select before.id from {schema}.unhandled before
                         where before.queue = s.queue and before.subject = s.subject and before.blocks
                           and before.state <> 'DISCARDED' and before.id < s.id
@@ -79,7 +82,7 @@ public record WaitingMessages(
         var queues = busy.stream().map(Size::queue).toList();
         long large =
                 busy.stream().filter(size -> size.rows() == LEAST_OF_A_QUEUE).count();
-        int share = Math.max(LEAST_OF_A_QUEUE, Rows.COUNTED / (int) Math.max(1, large));
+        int share = Math.max(LEAST_OF_A_QUEUE, READ / (int) Math.max(1, large));
         boolean isComplete = all.size() < Rows.MOST_QUEUES
                 && (large == 0 || sizes(service, queues, share + 1).stream().allMatch(size -> size.rows() <= share));
         var names = queues.toArray(String[]::new);
