@@ -92,11 +92,7 @@ public final class Store {
 
     /** Returns an action of the user who runs this tool, for the audit trail. */
     public Action action(String what, String about, String why) {
-        try {
-            return new Action(who(), what, about, why);
-        } catch (IllegalArgumentException e) {
-            throw wrong(String.valueOf(e.getMessage()));
-        }
+        return new Action(who(), what, about, why);
     }
 
     /** Returns the user who runs this tool, as the audit trail names them. */

@@ -49,12 +49,7 @@ final class CancelRetries implements Callable<Integer> {
     }
 
     private int cancel(Service service, UnhandledFilter filter) throws SQLException {
-        long count;
-        try {
-            count = new RetryActions(service, store.who()).cancel(filter, because);
-        } catch (IllegalArgumentException e) {
-            throw store.wrong("--because: " + e.getMessage());
-        }
+        long count = new RetryActions(service, store.who()).cancel(filter, because);
         store.print(json ? JsonText.indented(Json.result("cancelled", count)) : "Dead letters now: " + count + ".");
         return Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE;
     }

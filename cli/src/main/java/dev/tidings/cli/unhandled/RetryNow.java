@@ -56,7 +56,7 @@ sealed class RetryNow implements Callable<Integer> {
     }
 
     private int retryNow(Service service, UnhandledFilter filter) throws SQLException {
-        long count = new RetryActions(service, store.who()).retryNow(filter);
+        long count = new RetryActions(service, store.who()).retryNow(filter, "");
         store.print(json ? JsonText.indented(Json.result(countField, count)) : "Due now: " + count + ".");
         return Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE;
     }

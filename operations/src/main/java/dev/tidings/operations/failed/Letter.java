@@ -4,7 +4,7 @@ import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.operations.Service;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.io.OutputStream;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -124,17 +124,19 @@ public record Letter(DeadLetter facts, long version) {
     }
 
     /**
-     * Writes a whole body in slices. It holds no connection while a slow reader takes one.
+     * Reads a whole body in slices, because the driver needs a multiple of a value's size.
      *
-     * @throws IOException also if the letter changes meanwhile, so that a part is not taken for the whole
+     * @param size as the preview of this version tells it
+     * @return empty if the letter has changed meanwhile
      */
-    public void copyBody(Service service, boolean edited, OutputStream out) throws SQLException, IOException {
-        var sql = SLICE.replace("{column}", edited ? "coalesce(edited_body, body)" : "body");
-        for (int from = 1; ; from += SLICE_BYTES) {
-            var slice = service.query(sql, row -> row.getBytes(1), from, SLICE_BYTES, facts.id(), version);
-            if (slice.isEmpty()) throw new IOException("dead letter " + facts.id() + " changed during its download");
-            out.write(slice.getFirst());
-            if (slice.getFirst().length < SLICE_BYTES) return;
+    public Optional<byte[]> wholeBody(Service service, boolean isEdited, int size) throws SQLException {
+        var sql = SLICE.replace("{column}", isEdited ? "edited_body" : "body");
+        var body = ByteBuffer.allocate(size);
+        while (body.hasRemaining()) {
+            var slice = service.query(sql, row -> row.getBytes(1), body.position() + 1, SLICE_BYTES, facts.id(), version);
+            if (slice.isEmpty() || slice.getFirst().length == 0) return Optional.empty();
+            body.put(slice.getFirst());
         }
+        return Optional.of(body.array());
     }
 }

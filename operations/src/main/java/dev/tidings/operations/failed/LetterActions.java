@@ -63,7 +63,7 @@ public final class LetterActions {
         return count == 0 ? Outcome.OUTDATED : Outcome.EDITED;
     }
 
-    /** @throws IllegalArgumentException if the reason is blank or too long */
+    /** @throws IllegalArgumentException if the reason is blank */
     public Outcome discard(Letter letter, long version, String why) throws SQLException {
         if (why.isBlank()) throw new IllegalArgumentException("A discard needs a reason.");
         long id = letter.facts().id();

@@ -25,14 +25,14 @@ public final class OutboxActions {
     }
 
     /** Lets the relay try the rows again, and returns their number. */
-    public long sendAgain(List<OutboxKey> keys) throws SQLException {
-        return change(SEND, "outbox send", keys, "");
+    public long sendAgain(List<OutboxKey> keys, String why) throws SQLException {
+        return change(SEND, "outbox send", keys, why);
     }
 
     /**
      * Deletes the rows for good, and returns their number.
      *
-     * @throws IllegalArgumentException if the reason is blank or too long
+     * @throws IllegalArgumentException if the reason is blank
      */
     public long delete(List<OutboxKey> keys, String why) throws SQLException {
         if (why.isBlank()) throw new IllegalArgumentException("Deleting rows needs a reason.");

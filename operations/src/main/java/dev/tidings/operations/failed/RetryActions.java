@@ -27,14 +27,14 @@ public final class RetryActions {
     }
 
     /** Makes retries due now, and returns their number. */
-    public long retryNow(UnhandledFilter filter) throws SQLException {
-        return inSteps(new Action(who, "retries now", Condition.inWords(filter), ""), filter, Retries::retryNow);
+    public long retryNow(UnhandledFilter filter, String why) throws SQLException {
+        return inSteps(new Action(who, "retries now", Condition.inWords(filter), why), filter, Retries::retryNow);
     }
 
     /**
      * Makes retries dead letters, and returns their number.
      *
-     * @throws IllegalArgumentException if the reason is blank or too long
+     * @throws IllegalArgumentException if the reason is blank
      */
     public long cancel(UnhandledFilter filter, String why) throws SQLException {
         if (why.isBlank()) throw new IllegalArgumentException("Cancelling retries needs a reason.");

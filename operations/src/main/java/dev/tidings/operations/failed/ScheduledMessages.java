@@ -27,7 +27,6 @@ public record ScheduledMessages(
 
     private static final String COUNT = "select count(*) from (select from {schema}.scheduled limit ?) some_rows";
 
-    /** @param position the value of {@code after} for the messages that follow this one */
     public record Scheduled(
             String source,
             String id,
@@ -37,25 +36,40 @@ public record ScheduledMessages(
             String exchange,
             String routingKey,
             Instant dueAt,
-            String position) {}
+            Position position) {}
 
-    /** @throws IllegalArgumentException if {@code after} is not the position of a page */
-    public static ScheduledMessages of(Service service, @Nullable String after, int limit) throws SQLException {
-        var dueAt = OffsetDateTime.MIN; // the driver sends -infinity
-        long seq = 0;
-        if (after != null)
+    /** A place in the order of scheduled messages, written as {@code 2026-01-31T12:00:00Z_7}. */
+    public record Position(Instant dueAt, long seq) {
+
+        private static final Instant EARLIEST = Instant.parse("-4712-01-01T00:00:00Z");
+        private static final Instant LATEST = Instant.parse("+294276-12-31T00:00:00Z");
+
+        /** @throws IllegalArgumentException if the text is no position */
+        public static Position parse(String text) {
             try {
-                int gap = after.indexOf('_');
-                dueAt = Instant.parse(after.substring(0, Math.max(0, gap))).atOffset(ZoneOffset.UTC);
-                seq = Long.parseLong(after.substring(gap + 1));
+                int gap = text.indexOf('_');
+                var dueAt = Instant.parse(text.substring(0, Math.max(0, gap)));
+                if (dueAt.isAfter(LATEST) || dueAt.isBefore(EARLIEST)) throw new DateTimeException("beyond the database's range");
+                return new Position(dueAt, Long.parseLong(text.substring(gap + 1)));
             } catch (DateTimeException | NumberFormatException e) {
-                throw new IllegalArgumentException("after is not the position of a page.", e);
+                throw new IllegalArgumentException("A position among scheduled messages is the value of next in a page.", e);
             }
-        var found = service.query(LIST, ScheduledMessages::scheduled, dueAt, seq, limit + 1);
+        }
+
+        @Override
+        public String toString() {
+            return dueAt + "_" + seq;
+        }
+    }
+
+    public static ScheduledMessages of(Service service, @Nullable Position after, int limit) throws SQLException {
+        // The driver sends the earliest time as -infinity.
+        var dueAt = after == null ? OffsetDateTime.MIN : after.dueAt().atOffset(ZoneOffset.UTC);
+        var found = service.query(LIST, ScheduledMessages::scheduled, dueAt, after == null ? 0 : after.seq(), limit + 1);
         return new ScheduledMessages(
                 found.stream().limit(limit).toList(),
                 service.query(COUNT, row -> row.getLong(1), Rows.COUNTED).getFirst(),
-                found.size() > limit ? found.get(limit - 1).position() : null);
+                found.size() > limit ? found.get(limit - 1).position().toString() : null);
     }
 
     private static Scheduled scheduled(ResultSet row) throws SQLException {
@@ -69,6 +83,6 @@ public record ScheduledMessages(
                 row.getString("exchange"),
                 row.getString("routing_key"),
                 dueAt,
-                dueAt + "_" + row.getLong("seq"));
+                new Position(dueAt, row.getLong("seq")));
     }
 }

@@ -103,17 +103,17 @@ public final class UnhandledJson {
         return node;
     }
 
-    private static void body(ObjectNode node, String name, byte[] body) {
+    static void body(ObjectNode node, String name, byte[] body) {
         var text = BodyText.utf8(body);
         if (text == null) node.put(name + "Base64", Base64.getEncoder().encodeToString(body));
         else node.put(name, text);
     }
 
-    private static void text(ObjectNode node, String name, @Nullable String text) {
+    static void text(ObjectNode node, String name, @Nullable String text) {
         if (text != null) node.put(name, text);
     }
 
-    private static void time(ObjectNode node, String name, @Nullable Instant time) {
+    static void time(ObjectNode node, String name, @Nullable Instant time) {
         if (time != null) node.put(name, time.toString());
     }
 }
