@@ -1,19 +1,14 @@
 package dev.tidings.operations.failed;
 
-import static java.util.stream.Collectors.joining;
 
 import dev.tidings.deadletter.UnhandledFilter;
-import dev.tidings.operations.text.Ages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** A filter as an SQL condition on {@code unhandled}. It selects the same messages as in the store's own queries. */
 final class Condition {
-
-    private static final int IDS_IN_WORDS = 20;
 
     private final StringBuilder sql = new StringBuilder("true");
     private final List<Object> arguments = new ArrayList<>();
@@ -59,27 +54,5 @@ final class Condition {
     /** Replaces NUL, as the store did when it wrote the text. */
     static String storable(String text) {
         return text.replace('\0', '\uFFFD');
-    }
-
-    /** Describes a selection for the audit trail. */
-    static String inWords(UnhandledFilter filter) {
-        var words = new StringJoiner(", ").setEmptyValue("all");
-        var ids = filter.ids();
-        if (ids != null)
-            words.add((ids.size() == 1 ? "number " : "numbers ")
-                    + ids.stream()
-                            .sorted()
-                            .limit(IDS_IN_WORDS)
-                            .map(String::valueOf)
-                            .collect(joining(" "))
-                    + (ids.size() > IDS_IN_WORDS ? " and " + (ids.size() - IDS_IN_WORDS) + " more" : ""));
-        if (filter.queue() != null) words.add("queue " + filter.queue());
-        if (filter.type() != null) words.add("type " + filter.type());
-        if (filter.subject() != null) words.add("subject " + filter.subject());
-        if (filter.reason() != null) words.add("reason " + filter.reason());
-        if (filter.exception() != null) words.add("exception " + filter.exception());
-        if (filter.olderThan() != null) words.add("older than " + Ages.text(filter.olderThan()));
-        if (filter.youngerThan() != null) words.add("younger than " + Ages.text(filter.youngerThan()));
-        return words.toString();
     }
 }

@@ -5,7 +5,6 @@ import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.operations.Service;
 import java.nio.ByteBuffer;
-import java.io.OutputStream;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Base64;
@@ -133,7 +132,8 @@ public record Letter(DeadLetter facts, long version) {
         var sql = SLICE.replace("{column}", isEdited ? "edited_body" : "body");
         var body = ByteBuffer.allocate(size);
         while (body.hasRemaining()) {
-            var slice = service.query(sql, row -> row.getBytes(1), body.position() + 1, SLICE_BYTES, facts.id(), version);
+            var slice =
+                    service.query(sql, row -> row.getBytes(1), body.position() + 1, SLICE_BYTES, facts.id(), version);
             if (slice.isEmpty() || slice.getFirst().length == 0) return Optional.empty();
             body.put(slice.getFirst());
         }

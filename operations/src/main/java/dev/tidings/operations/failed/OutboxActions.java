@@ -8,8 +8,8 @@ import java.util.List;
 /** The actions of one person on rows that the relay has given up. Other rows belong to the relay, and do not change. */
 public final class OutboxActions {
 
-    private static final String CHOSEN = """
-         where given_up_at is not null and (lane, id) in (select * from unnest(?::smallint[], ?::bigint[]))""";
+    private static final String CHOSEN =
+            " where given_up_at is not null and (lane, id) in (select * from unnest(?::smallint[], ?::bigint[]))";
 
     private static final String NAMES =
             "select type || ' ' || message_id from {schema}.outbox" + CHOSEN + " order by lane, id";

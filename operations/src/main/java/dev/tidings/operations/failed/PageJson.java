@@ -18,7 +18,9 @@ public final class PageJson {
         var root = UnhandledJson.groups(List.copyOf(causes.list()));
         for (int i = 0; i < causes.list().size(); i++) {
             var cause = causes.list().get(i);
-            ((ObjectNode) root.path("groups").path(i)).put("exact", cause.isExact()).put("sample", cause.sample());
+            ((ObjectNode) root.path("groups").path(i))
+                    .put("exact", cause.isExact())
+                    .put("sample", cause.sample());
         }
         return root.put("complete", causes.isComplete());
     }
@@ -48,7 +50,8 @@ public final class PageJson {
     }
 
     public static ObjectNode of(WaitingMessages waiting) {
-        return UnhandledJson.waiting(waiting.status(), waiting.list(), waiting.next()).put("complete", waiting.isComplete());
+        return UnhandledJson.waiting(waiting.status(), waiting.list(), waiting.next())
+                .put("complete", waiting.isComplete());
     }
 
     public static ObjectNode of(ScheduledMessages scheduled) {

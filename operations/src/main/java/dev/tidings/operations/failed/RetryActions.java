@@ -6,6 +6,7 @@ import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.job.Selection;
 import java.sql.SQLException;
 import java.util.function.ToIntBiFunction;
 
@@ -28,7 +29,7 @@ public final class RetryActions {
 
     /** Makes retries due now, and returns their number. */
     public long retryNow(UnhandledFilter filter, String why) throws SQLException {
-        return inSteps(new Action(who, "retries now", Condition.inWords(filter), why), filter, Retries::retryNow);
+        return inSteps(new Action(who, "retries now", about(filter), why), filter, Retries::retryNow);
     }
 
     /**
@@ -38,8 +39,12 @@ public final class RetryActions {
      */
     public long cancel(UnhandledFilter filter, String why) throws SQLException {
         if (why.isBlank()) throw new IllegalArgumentException("Cancelling retries needs a reason.");
-        var action = new Action(who, "retries cancel", Condition.inWords(filter), why);
+        var action = new Action(who, "retries cancel", about(filter), why);
         return inSteps(action, filter, (retries, step) -> retries.cancel(step, why));
+    }
+
+    private static String about(UnhandledFilter filter) {
+        return filter.equals(UnhandledFilter.ALL) ? "all" : Selection.inWords(filter);
     }
 
     private long inSteps(Action action, UnhandledFilter filter, ToIntBiFunction<Retries, UnhandledFilter> change)

@@ -49,10 +49,12 @@ public record ScheduledMessages(
             try {
                 int gap = text.indexOf('_');
                 var dueAt = Instant.parse(text.substring(0, Math.max(0, gap)));
-                if (dueAt.isAfter(LATEST) || dueAt.isBefore(EARLIEST)) throw new DateTimeException("beyond the database's range");
+                if (dueAt.isAfter(LATEST) || dueAt.isBefore(EARLIEST))
+                    throw new DateTimeException("beyond the database's range");
                 return new Position(dueAt, Long.parseLong(text.substring(gap + 1)));
             } catch (DateTimeException | NumberFormatException e) {
-                throw new IllegalArgumentException("A position among scheduled messages is the value of next in a page.", e);
+                throw new IllegalArgumentException(
+                        "A position among scheduled messages is the value of next in a page.", e);
             }
         }
 
@@ -65,7 +67,8 @@ public record ScheduledMessages(
     public static ScheduledMessages of(Service service, @Nullable Position after, int limit) throws SQLException {
         // The driver sends the earliest time as -infinity.
         var dueAt = after == null ? OffsetDateTime.MIN : after.dueAt().atOffset(ZoneOffset.UTC);
-        var found = service.query(LIST, ScheduledMessages::scheduled, dueAt, after == null ? 0 : after.seq(), limit + 1);
+        var found =
+                service.query(LIST, ScheduledMessages::scheduled, dueAt, after == null ? 0 : after.seq(), limit + 1);
         return new ScheduledMessages(
                 found.stream().limit(limit).toList(),
                 service.query(COUNT, row -> row.getLong(1), Rows.COUNTED).getFirst(),

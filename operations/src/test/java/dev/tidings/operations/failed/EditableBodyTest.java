@@ -62,7 +62,8 @@ class EditableBodyTest {
 
             var body = editable(stored + "0]").with(submitted(typed + "1]")).orElseThrow();
 
-            assertThat(new String(body, UTF_8).replaceAll("true,(\r\n|\r|\n)", "")).isEqualTo("[\n" + kept + "1]");
+            assertThat(new String(body, UTF_8).replaceAll("true,(\r\n|\r|\n)", ""))
+                    .isEqualTo("[\n" + kept + "1]");
         }
     }
 
@@ -82,21 +83,28 @@ class EditableBodyTest {
         assertThatThrownBy(() -> editable.with("{\"a\":1,\"a\":2}")).hasMessageContaining("Duplicate");
         assertThatThrownBy(() -> editable.with("\"\0\"")).hasMessageContaining("not JSON");
         assertThatThrownBy(() -> editable.with("\"\uD800\"")).hasMessageContaining("JSON escape");
-        assertThatThrownBy(() -> editable.with("\"" + "ä".repeat(40_000) + "\"")).hasMessageContaining("64 KiB");
+        assertThatThrownBy(() -> editable.with("\"" + "ä".repeat(40_000) + "\""))
+                .hasMessageContaining("64 KiB");
     }
 
     @Test
     void a_body_that_a_text_field_would_change_is_refused() {
-        assertThat(EditableBody.obstacle(content(new byte[] {'"', (byte) 0xE4, '"'}, JSON, null))).contains("not text in UTF-8");
-        assertThat(EditableBody.obstacle(content("{}".getBytes(UTF_16LE), JSON, null))).contains("NUL");
-        assertThat(EditableBody.obstacle(content("{}".getBytes(UTF_8), JSON, "gzip"))).contains("content encoding gzip");
-        assertThat(EditableBody.obstacle(content("{}".getBytes(UTF_8), JSON + ";charset=x", null))).contains("charset x");
-        assertThat(EditableBody.obstacle(content(" ".repeat(70_000).getBytes(UTF_8), JSON, null))).contains("64 KiB");
+        assertThat(EditableBody.obstacle(content(new byte[] {'"', (byte) 0xE4, '"'}, JSON, null)))
+                .contains("not text in UTF-8");
+        assertThat(EditableBody.obstacle(content("{}".getBytes(UTF_16LE), JSON, null)))
+                .contains("NUL");
+        assertThat(EditableBody.obstacle(content("{}".getBytes(UTF_8), JSON, "gzip")))
+                .contains("content encoding gzip");
+        assertThat(EditableBody.obstacle(content("{}".getBytes(UTF_8), JSON + ";charset=x", null)))
+                .contains("charset x");
+        assertThat(EditableBody.obstacle(content(" ".repeat(70_000).getBytes(UTF_8), JSON, null)))
+                .contains("64 KiB");
     }
 
     @Test
     void a_preview_that_ends_within_a_character_is_still_text() {
-        var preview = content(("\"" + "ä".repeat(40_000)).getBytes(UTF_8), JSON, null).body();
+        var preview =
+                content(("\"" + "ä".repeat(40_000)).getBytes(UTF_8), JSON, null).body();
 
         assertThat(preview.isWhole()).isFalse();
         assertThat(preview.readable()).isEqualTo("\"" + "ä".repeat(32_767));

@@ -1,0 +1,55 @@
+@import dev.tidings.console.failed.*
+@import dev.tidings.console.web.*
+@import dev.tidings.operations.failed.*
+@param View view
+@param DeadLettersPage model
+@template.layout(view = view, title = "Failed messages", content = @`
+  @template.failed.top(view = view, current = "failed", lead = "Dead letters have had their last attempt. They wait for you: replay, edit or discard them.", fields = Filters.NAMES, outages = model.outages())
+  @if(model.services().isEmpty())
+    @template.failed.nothing(title = "No dead letters", outages = model.outages(), isFiltered = Filters.isActive(view), content = @`A message appears here when its last attempt has failed, or when a service cannot read it.`)
+  @endif
+  @for(var service : model.services())
+    @if(service.causes().unreadFrom() != null)
+      @template.ui.notice(tone = Tone.WARNING, content = @`
+        <strong>${service.name()} has more than ${Formats.number(Causes.NEWEST)} dead letters, so causes may be missing.</strong>
+        This page read the newest ${Formats.number(Causes.NEWEST)}, the oldest, and some of each queue. <code>tidings dlq list --group</code> counts all of them.
+      `)
+    @endif
+    @if(service.causes().isCut())
+      @template.ui.notice(tone = Tone.WARNING, content = @`${service.name()} has more causes than these ${service.causes().list().size()}. Choose a queue to see the others.`)
+    @endif
+  @endfor
+  !{var rows = model.rows();}
+  @if(!rows.isEmpty())
+    @template.ui.card(id = "causes", title = "By cause", hint = model.count() + " in " + Formats.plural(rows.size(), "group") + ", the most recent failure first", content = @`
+      @template.ui.table(label = "Causes", head = @`<th>Cause</th><th>Message</th><th class="number">Count</th><th>Failed</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
+        @for(var row : rows)
+          !{var cause = row.cause();}
+          <tr>
+            <th scope="row" class="failed-cause">
+              <a href="${model.lettersOf(row)}" title="${cause.exception()}">${Words.cause(cause.reason(), cause.exception())}</a>
+              @if(cause.exception() != null) @template.ui.badge(tone = Tone.NEUTRAL, text = cause.reason())@endif
+              <span class="sub clamp">${cause.sample()}</span>
+            </th>
+            <td class="wrap">${Words.type(cause.type())}<span class="sub">${row.service().name()} · ${cause.queue()}</span></td>
+            <td class="number failed-count">${Words.count(cause.count(), cause.isExact())}</td>
+            <td class="nowrap">@template.ui.time(view = view, at = cause.newest())@if(cause.count() > 1)<span class="sub">first @template.ui.time(view = view, at = cause.oldest())</span>@endif</td>
+            @if(view.mayOperate())
+              <td class="end"><div class="actions">
+                @if(row.isSelectable())
+                  <a class="button small" href="${model.job("replay", row)}">Replay all</a>
+                  <a class="button small quiet" href="${model.job("discard", row)}">Discard all</a>
+                @else
+                  <a class="button small" href="${model.lettersOf(row)}" title="A filter for this cause also selects another one.">Choose letters</a>
+                @endif
+              </div></td>
+            @endif
+          </tr>
+        @endfor
+      `)
+    `)
+  @endif
+  @for(var service : model.services())
+    @template.failed.letters(view = view, page = model, service = service)
+  @endfor
+`)
