@@ -128,6 +128,15 @@ public final class Services implements AutoCloseable {
         return found;
     }
 
+    /** Returns the usable services of one database at the last look, or at a new one. No other database delays it. */
+    public List<Service> in(Database database, boolean looksAgain) {
+        if (looksAgain) database.look(false);
+        return database.known().stream()
+                .filter(schema -> schema.flaw() == null)
+                .map(schema -> service(database, schema))
+                .toList();
+    }
+
     /** Looks for new schemas now. */
     public void refresh() {
         look(true);
