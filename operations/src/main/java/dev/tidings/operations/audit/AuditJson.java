@@ -23,9 +23,6 @@ public final class AuditJson {
                     .put("count", entry.count())
                     .put("job", Objects.toString(entry.job(), null));
         json.put("next", page.next() == null ? null : page.next().cursor());
-        var unread = json.putArray("unread");
-        for (var each : page.unread())
-            unread.addObject().put("service", each.service()).put("reason", each.reason());
         return json;
     }
 }

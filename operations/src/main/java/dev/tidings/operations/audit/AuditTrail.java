@@ -4,7 +4,6 @@ import static java.util.Comparator.comparing;
 
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.text.StorableText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -80,38 +79,30 @@ public final class AuditTrail {
     /**
      * @param next where the next page begins; null after the last
      * @param isCutShort whether the page is not full only because the search has reached its limit
-     * @param unread services whose rows are missing
      */
-    public record Page(List<Entry> entries, @Nullable Place next, boolean isCutShort, List<Unread> unread) {}
+    public record Page(List<Entry> entries, @Nullable Place next, boolean isCutShort) {}
 
-    public record Unread(String service, String reason) {}
+    /** @param isLast whether the search of its service has stopped at this row */
+    public record Row(Entry entry, boolean matches, boolean isLast) {}
 
-    private record Row(Entry entry, boolean matches, boolean isLast) {}
-
-    public static Page read(List<Service> services, Filter filter, @Nullable Place after, int limit) {
+    /** Makes one page of the {@link #rows} of several services. */
+    public static Page merge(List<List<Row>> ofServices, int limit) {
         var rows = new ArrayList<Row>();
-        var unread = new ArrayList<Unread>();
-        for (var service : services) {
-            try {
-                rows.addAll(rows(service, filter, after, limit + 1));
-            } catch (SQLException e) {
-                unread.add(new Unread(service.name(), DatabaseReason.of(e)));
-            }
-        }
+        ofServices.forEach(rows::addAll);
         rows.sort(comparing(row -> row.entry().place(), NEWEST_FIRST));
         var entries = new ArrayList<Entry>();
         for (var row : rows) {
             if (entries.size() == limit)
-                return new Page(entries, entries.getLast().place(), false, unread);
+                return new Page(entries, entries.getLast().place(), false);
             if (row.matches()) entries.add(row.entry());
             // Older rows of other services must wait, because this service may have matches before them.
-            if (row.isLast()) return new Page(entries, row.entry().place(), entries.size() < limit, unread);
+            if (row.isLast()) return new Page(entries, row.entry().place(), entries.size() < limit);
         }
-        return new Page(entries, null, false, unread);
+        return new Page(entries, null, false);
     }
 
-    private static List<Row> rows(Service service, Filter filter, @Nullable Place after, int limit)
-            throws SQLException {
+    /** Returns the share of one service in a page of {@code limit} entries. */
+    public static List<Row> rows(Service service, Filter filter, @Nullable Place after, int limit) throws SQLException {
         var matches = new StringBuilder("true");
         var indexed = new StringBuilder();
         var ofMatches = new ArrayList<Object>();
@@ -132,7 +123,7 @@ public final class AuditTrail {
         arguments.add(after == null ? "infinity" : after.at());
         arguments.add(after == null ? 0 : idBound(service, after));
         arguments.addAll(ofIndex);
-        arguments.add(limit);
+        arguments.add(limit + 1);
         var sql = PAGE.replace("{matches}", matches).replace("{indexed}", indexed);
         return service.query(sql, row -> read(service, row), arguments.toArray());
     }

@@ -63,6 +63,10 @@ public record Job(
             return name().toLowerCase(Locale.ROOT);
         }
 
+        public boolean hasEnded() {
+            return this == DONE || this == CANCELLED;
+        }
+
         /** Returns whether the job moves without a person. */
         public boolean isActive() {
             return this == COUNTING || this == RUNNING;

@@ -12,6 +12,7 @@ import dev.tidings.operations.audit.AuditTrail.Place;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,7 +22,7 @@ class AuditTrailTest {
     final OwnService own = new OwnService();
 
     @Test
-    void pages_over_several_services_show_each_row_once_even_at_equal_times() {
+    void pages_over_several_services_show_each_row_once_even_at_equal_times() throws SQLException {
         own.execute("insert into {schema}.audit (at, who, what, about, why, count)"
                 + " select '2026-01-01Z'::timestamptz + i / 2 * interval '1 s', 'ada', 'saga skip', '', '', i"
                 + " from generate_series(0, 3) i");
@@ -32,7 +33,7 @@ class AuditTrailTest {
         var seen = new ArrayList<String>();
         Place after = null;
         do {
-            var page = AuditTrail.read(services, Filter.ALL, after, 3);
+            var page = read(services, Filter.ALL, after, 3);
             page.entries().forEach(entry -> seen.add(entry.place().service() + entry.count()));
             after = page.next() == null ? null : Place.of(page.next().cursor());
         } while (after != null);
@@ -49,32 +50,28 @@ class AuditTrailTest {
         var services = List.of(own.service());
         var byText = new Filter(null, "saga skip", "order\0 100%", null);
 
-        var first = AuditTrail.read(services, byText, null, 50);
-        var second = AuditTrail.read(services, byText, requireNonNull(first.next()), 50);
+        var first = read(services, byText, null, 50);
+        var second = read(services, byText, requireNonNull(first.next()), 50);
 
         assertThat(first.entries()).isEmpty();
         assertThat(first.isCutShort()).isTrue();
         assertThat(second.entries()).hasSize(1);
         assertThat(second.next()).isNull();
-        assertThat(AuditTrail.read(services, new Filter("grace", "saga skip", null, null), null, 50)
+        assertThat(read(services, new Filter("grace", "saga skip", null, null), null, 50)
                         .entries())
                 .isEqualTo(second.entries());
-    }
-
-    @Test
-    void a_service_that_cannot_be_read_is_named_beside_the_rows_of_the_others() throws SQLException {
-        own.service().act(new Action("ada", "saga skip", "", ""), bound -> 1);
-        var broken = new Service("broken", own.dataSource(), own.unusedSchema());
-
-        var page = AuditTrail.read(List.of(broken, own.service()), Filter.ALL, null, 50);
-
-        assertThat(page.entries()).hasSize(1);
-        assertThat(page.unread()).extracting(AuditTrail.Unread::service).containsExactly("broken");
     }
 
     @Test
     void a_made_up_position_is_refused() {
         for (var cursor : List.of("", "x~1~a", "2026-01-01T00:00:00Z", "+999999-01-01T00:00:00Z~1~a"))
             assertThatThrownBy(() -> Place.of(cursor)).hasMessageContaining("first page");
+    }
+
+    private static AuditTrail.Page read(List<Service> services, Filter filter, @Nullable Place after, int limit)
+            throws SQLException {
+        var rows = new ArrayList<List<AuditTrail.Row>>();
+        for (var service : services) rows.add(AuditTrail.rows(service, filter, after, limit));
+        return AuditTrail.merge(rows, limit);
     }
 }

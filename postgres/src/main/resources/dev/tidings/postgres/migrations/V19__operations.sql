@@ -69,7 +69,8 @@ create table job (
     due_at         timestamptz not null default clock_timestamp()
 ) with (fillfactor = 50);
 
--- Neither index has a column that a step changes, so steps add no entries.
+-- Only the first and the last step of a job change a column of these indexes.
+create index job_unfinished on job (started_at, id) where state in ('RUNNING', 'STOPPED');
 create index job_active on job (id) where state in ('COUNTING', 'RUNNING') and not attended;
 create index job_started on job (started_at, id) where started_at is not null;
 
