@@ -3,7 +3,10 @@ package dev.tidings.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.cli.text.JsonText;
+import dev.tidings.postgres.Migrations;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -61,6 +64,63 @@ class EventsCommandTest {
                 .isZero();
         assertThat(shop.run("events", "read", "tidings-person/ada").out()).contains("tidings.person-erased");
         assertThat(shop.run("events", "erase", "ada").exitCode()).isEqualTo(3);
+        assertThat(audited(parts, shop, "events erase", "stream tidings-person/ada"))
+                .isOne();
+    }
+
+    private static long audited(Parts parts, UnhandledRows shop, String what, String about) throws SQLException {
+        return parts.count("select count(*) from %s.audit where what = '%s' and about = '%s' and why = ''"
+                .formatted(shop.schema(), what, about));
+    }
+
+    @Test
+    void a_switch_and_a_retirement_are_audited_only_if_they_happen(Parts parts) throws SQLException {
+        var shop = UnhandledRows.fresh(parts);
+        parts.execute("""
+            select %1$s.event_projection_register('orders', 'orders', 1, true, true, '{}', '{}');
+            select %1$s.event_projection_register('orders.v2', 'orders', 1, false, true, '{}', '{}')
+            """.formatted(shop.schema()));
+
+        assertThat(shop.run("events", "switch", "orders.v2").out()).contains("orders.v2 is live.");
+        assertThat(shop.run("events", "switch", "orders.v2").err()).contains("is live already");
+        assertThat(shop.run("events", "retire", "orders").exitCode()).isZero();
+        assertThat(shop.run("events", "retire", "orders").exitCode()).isEqualTo(3);
+
+        assertThat(audited(parts, shop, "events switch", "projection orders.v2"))
+                .isOne();
+        assertThat(audited(parts, shop, "events retire", "projection orders")).isOne();
+    }
+
+    @Test
+    void reading_verbs_cover_all_schemas_and_changing_verbs_need_one(Parts parts) throws SQLException {
+        parts.execute("create database several_event_stores");
+        var url = parts.database().jdbcUrl().replaceFirst("(?<=\\d/)[^?]+", "several_event_stores");
+        var operator = parts.atDatabase().with("TIDINGS_DATABASE_URL", url);
+        try (var connection = DriverManager.getConnection(
+                        url, parts.database().user(), parts.database().password());
+                var statement = connection.createStatement()) {
+            for (var schema : List.of("north", "south"))
+                statement.execute(Migrations.script(schema) + """
+                ;select %1$s.event_append_one('order', '%1$s', -1, 'e', 's', 'order.placed', 'x:1.0.0', now(), 'c', null, '{}');
+                insert into %1$s.saga (id, name, version, key, status, state, progress, correlation_id)
+                values (gen_random_uuid(), 'order', 1, '%1$s', 'RUNNING', '{}', '{}', 'c')""".formatted(schema));
+        }
+
+        assertThat(operator.run("events", "streams", "--json").json().findValuesAsString("schema"))
+                .containsExactly("north", "south");
+        assertThat(operator.run("events", "tail").out())
+                .containsSubsequence("Schema north", "order/north@1", "Schema south", "order/south@1");
+        assertThat(operator.run("events", "read", "order/south", "--json")
+                        .json()
+                        .path("schema")
+                        .asString())
+                .isEqualTo("south");
+        assertThat(operator.run("saga", "list", "--json").json().findValuesAsString("key"))
+                .containsExactly("north", "south");
+        assertThat(operator.run("saga", "show", "--name", "order", "--key", "south")
+                        .out())
+                .containsSubsequence("Schema south", "order v1");
+        assertThat(operator.run("events", "erase", "ada").err()).contains("Choose one: --schema north");
     }
 
     @Test
@@ -74,5 +134,7 @@ class EventsCommandTest {
         assertThat(parts.count("select count(*) from %s.event_parked where is_wanted".formatted(shop.schema())))
                 .isOne();
         assertThat(shop.run("events", "retry", "orders", "order/1").exitCode()).isEqualTo(3);
+        assertThat(audited(parts, shop, "events retry", "projection orders, stream order/4711"))
+                .isOne();
     }
 }

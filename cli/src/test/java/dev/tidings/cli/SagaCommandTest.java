@@ -81,6 +81,9 @@ class SagaCommandTest {
         assertThat(parts.count("select count(*) from %s.saga where request = 'RESUME' and due_at <= now()"
                         .formatted(rows.schema())))
                 .isEqualTo(1);
+        assertThat(parts.count("""
+            select count(*) from %s.audit
+             where what = 'saga resume' and about = 'saga %s' and why = 'the bank was called'""".formatted(rows.schema(), ID))).isEqualTo(1);
     }
 
     @Test
@@ -91,6 +94,8 @@ class SagaCommandTest {
 
         assertThat(cancelled.exitCode()).isEqualTo(3);
         assertThat(cancelled.out()).contains("The saga is STUCK, but cancel needs one that is RUNNING.");
+        assertThat(parts.count("select count(*) from %s.audit".formatted(rows.schema())))
+                .isZero();
         assertThat(rows.run("saga", "retry", new UUID(0, 0).toString(), "--because", "x")
                         .err())
                 .contains("There is no such saga.");

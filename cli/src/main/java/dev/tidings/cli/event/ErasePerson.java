@@ -2,7 +2,9 @@ package dev.tidings.cli.event;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.event.EventActions;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,15 +32,15 @@ final class ErasePerson implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::erase);
+        return store.withService(this::erase);
     }
 
-    private int erase(StoreInspection inspected) {
-        if (!inspected.personalKeys().erase(person)) {
-            store.complain("There is no personal data of " + person + " in schema " + inspected.schema() + ".");
+    private int erase(Service service) throws SQLException {
+        if (!new EventActions(service, store.who(), "").erase(person)) {
+            store.complain("There is no personal data of " + person + " in schema " + service.name() + ".");
             return Exit.NOT_SO;
         }
-        store.print("The personal data of " + person + " is erased in schema " + inspected.schema() + ".");
+        store.print("The personal data of " + person + " is erased in schema " + service.name() + ".");
         store.print("→ Erase the person in other schemas, too. Old backups still contain the key.");
         return Exit.DONE;
     }

@@ -2,13 +2,13 @@ package dev.tidings.cli.event;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Table;
 import dev.tidings.eventstore.ProjectionStatus;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.event.EventJson;
+import dev.tidings.operations.event.ProjectionReport;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.EventInspection.OpenAppend;
-import dev.tidings.postgres.StoreInspection;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +22,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class ListProjections implements Callable<Integer> {
 
-    /** Shorter waits are normal. */
-    private static final Duration LONG = Duration.ofSeconds(5);
-
     @Mixin
     private final Store store;
 
@@ -37,14 +34,14 @@ final class ListProjections implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::list);
+        return store.withEach(this::list);
     }
 
-    private int list(StoreInspection inspected) {
-        var all = inspected.projections().list();
-        if (json) store.print(JsonText.indented(JsonText.object().set("projections", JsonText.tree(all))));
-        else if (all.isEmpty()) store.print("No projection has run with schema " + inspected.schema() + ".");
-        else print(all, inspected.events().openAppend());
+    private int list(Service service) {
+        var all = service.store().projections().list();
+        if (json) store.printJson(EventJson.projections(all));
+        else if (all.isEmpty()) store.print("No projection has run with schema " + service.name() + ".");
+        else print(all, ProjectionReport.holdUp(service));
         return Exit.DONE;
     }
 
@@ -65,7 +62,7 @@ final class ListProjections implements Callable<Integer> {
             for (var stream : each.parked()) parked.row(each.name(), stream.stream(), stream.version(), stream.why());
         }
         store.print(table);
-        if (open != null && open.age().compareTo(LONG) > 0)
+        if (open != null)
             store.print("Projections wait for an open transaction that has appended events: process " + open.process()
                     + " (" + open.application() + "), for " + Ages.text(open.age()) + ".");
         if (all.stream().allMatch(each -> each.parked().isEmpty())) return;

@@ -2,9 +2,9 @@ package dev.tidings.cli.event;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Table;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.operations.event.EventJson;
 import dev.tidings.postgres.EventInspection.Stream;
 import dev.tidings.postgres.StoreInspection;
 import java.util.List;
@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.node.ObjectNode;
 
 @Command(
         name = "streams",
@@ -51,12 +50,13 @@ final class ListStreams implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 1) throw store.wrong("--limit must be 1 or more.");
-        return store.with(this::list);
+        return store.withEach(service -> list(service.store()));
     }
 
     private int list(StoreInspection inspected) {
+        if (after != null) store.requireOneSchema("--after");
         var streams = inspected.events().streams(type, after, limit);
-        if (json) store.print(JsonText.indented(json(streams)));
+        if (json) store.printJson(EventJson.streams(streams));
         else if (streams.isEmpty()) store.print("There are no such streams in schema " + inspected.schema() + ".");
         else store.print(table(streams));
         return Exit.DONE;
@@ -66,13 +66,5 @@ final class ListStreams implements Callable<Integer> {
         var table = new Table("STREAM", "VERSION");
         for (var stream : streams) table.row(stream.id(), stream.version());
         return table;
-    }
-
-    private static ObjectNode json(List<Stream> streams) {
-        var root = JsonText.object();
-        var array = root.putArray("streams");
-        for (var stream : streams)
-            array.addObject().put("stream", stream.id().toString()).put("version", stream.version());
-        return root;
     }
 }

@@ -5,6 +5,8 @@ import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Table;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.event.EventJson;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.List;
@@ -19,7 +21,6 @@ import picocli.CommandLine.Parameters;
 final class ReadStream implements Callable<Integer> {
 
     private static final int AT_ONCE = 1_000;
-    private static final String JSON_BEGIN = "{" + System.lineSeparator() + "  \"events\" : [";
     private static final String JSON_END = " ]" + System.lineSeparator() + "}";
 
     @Mixin
@@ -49,7 +50,11 @@ final class ReadStream implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 1) throw store.wrong("--limit must be 1 or more.");
-        return store.with(this::read);
+        return store.withOwner("stream " + stream, this::isIn, service -> read(service.store()));
+    }
+
+    private boolean isIn(Service service) {
+        return !service.store().events().page(stream, 0, 1).isEmpty();
     }
 
     /** Prints page by page, because the events may not fit into the heap together. */
@@ -64,7 +69,7 @@ final class ReadStream implements Callable<Integer> {
             printed += page.size();
             version = page.getLast().version();
         }
-        if (json) store.print((printed == 0 ? JSON_BEGIN : "") + JSON_END);
+        if (json) store.printExactly((printed == 0 ? jsonBegin() : "") + JSON_END + System.lineSeparator());
         else if (printed == 0) store.complain(stream + " has no events after version " + after + ".");
         return printed == 0 && after == 0 ? Exit.NOT_SO : Exit.DONE;
     }
@@ -84,10 +89,16 @@ final class ReadStream implements Callable<Integer> {
         return table;
     }
 
+    private String jsonBegin() {
+        var schema = store.currentSchema();
+        var label = schema == null ? "" : "  \"schema\" : \"" + schema + "\"," + System.lineSeparator();
+        return "{" + System.lineSeparator() + label + "  \"events\" : [";
+    }
+
     private void printJson(List<EventRecord> events, boolean isFirst) {
-        var array = new StringJoiner(", ", isFirst ? JSON_BEGIN + " " : ", ", "");
+        var array = new StringJoiner(", ", isFirst ? jsonBegin() + " " : ", ", "");
         for (var event : events)
-            array.add(JsonText.indented(EventText.json(event)).replace("\n", "\n  "));
+            array.add(JsonText.indented(EventJson.event(event)).replace("\n", "\n  "));
         store.printExactly(array.toString());
     }
 }

@@ -2,7 +2,9 @@ package dev.tidings.cli.event;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.event.EventActions;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,11 +29,11 @@ final class RetireProjection implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::retire);
+        return store.withService(this::retire);
     }
 
-    private int retire(StoreInspection inspected) {
-        if (!inspected.projections().retire(projection)) {
+    private int retire(Service service) throws SQLException {
+        if (!new EventActions(service, store.who(), "").retire(projection)) {
             store.complain("There is no projection " + projection + ", or an instance still runs it.");
             return Exit.NOT_SO;
         }

@@ -3,7 +3,9 @@ package dev.tidings.cli.event;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.event.EventActions;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,11 +38,11 @@ final class RetryParked implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::retry);
+        return store.withService(this::retry);
     }
 
-    private int retry(StoreInspection inspected) {
-        if (!inspected.projections().retry(projection, stream)) {
+    private int retry(Service service) throws SQLException {
+        if (!new EventActions(service, store.who(), "").retry(projection, stream)) {
             store.complain(projection + " has not parked " + stream + ".");
             return Exit.NOT_SO;
         }

@@ -8,7 +8,9 @@ import dev.tidings.eventstore.SwitchResult;
 import dev.tidings.eventstore.SwitchResult.Different;
 import dev.tidings.eventstore.SwitchResult.NotReady;
 import dev.tidings.eventstore.SwitchResult.Switched;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.event.EventActions;
+import dev.tidings.operations.event.EventActions.UnrecordedSwitchException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,12 +48,22 @@ final class SwitchVersion implements Callable<Integer> {
     @Override
     public Integer call() {
         if (seconds < 1) throw store.wrong("--within must be 1 or more.");
-        return store.with(this::change);
+        return store.withService(this::change);
     }
 
-    private int change(StoreInspection inspected) {
+    private int change(Service service) {
         var differences = accepts ? Differences.ACCEPTED : Differences.REFUSED;
-        SwitchResult result = inspected.projections().switchTo(projection, differences, Duration.ofSeconds(seconds));
+        try {
+            return report(new EventActions(service, store.who(), "")
+                    .switchTo(projection, differences, Duration.ofSeconds(seconds)));
+        } catch (UnrecordedSwitchException e) {
+            store.complain(String.valueOf(e.getMessage()));
+            store.complain("→ Do not repeat the switch. Check that this role may insert into the table audit.");
+            return Exit.FAILED;
+        }
+    }
+
+    private int report(SwitchResult result) {
         return switch (result) {
             case Switched() -> {
                 store.print(projection + " is live.");

@@ -2,8 +2,10 @@ package dev.tidings.cli.event;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.event.EventJson;
 import dev.tidings.spi.store.EventLog.EventRecord;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -42,20 +44,34 @@ final class TailEvents implements Callable<Integer> {
     @Override
     public Integer call() {
         if (last < 0) throw store.wrong("--last must be 0 or more.");
-        return store.with(this::tail);
+        return store.withServices(this::tail);
     }
 
-    private int tail(StoreInspection inspected) throws InterruptedException {
-        var events = inspected.events();
-        long position = Math.max(0, events.newest() - last);
+    /** Each schema has its own positions, so the schemas take turns with one page each. */
+    private int tail(List<Service> services) throws InterruptedException {
+        long[] positions = services.stream()
+                .mapToLong(service -> Math.max(0, service.store().events().newest() - last))
+                .toArray();
         while (store.printed()) {
-            var page = events.pageAfter(position, PAGE);
-            for (var event : page) store.print(json ? EventText.json(event) : line(event));
-            if (!page.isEmpty()) position = page.getLast().position();
-            else if (follow) TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-            else break;
+            boolean anyNew = false;
+            for (int i = 0; i < positions.length; i++) {
+                var page = services.get(i).store().events().pageAfter(positions[i], PAGE);
+                if (page.isEmpty()) continue;
+                store.turnTo(services.get(i));
+                page.forEach(this::print);
+                positions[i] = page.getLast().position();
+                anyNew = true;
+            }
+            if (anyNew) continue;
+            if (!follow) break;
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         return Exit.DONE;
+    }
+
+    private void print(EventRecord event) {
+        if (json) store.printJsonLine(EventJson.event(event));
+        else store.print(line(event));
     }
 
     private static String line(EventRecord event) {

@@ -2,9 +2,9 @@ package dev.tidings.cli.saga;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
+import dev.tidings.operations.saga.SagaJson;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.saga.SagaStatus;
@@ -49,12 +49,12 @@ final class ListSagas implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 1 || limit > 10_000) throw store.wrong("--limit must be 1 to 10000.");
-        return store.with(this::list);
+        return store.withEach(service -> list(service.store()));
     }
 
     private int list(StoreInspection inspected) {
         var sagas = inspected.sagas().list(new SagaFilter(name, status), limit);
-        if (json) store.print(JsonText.indented(SagaJson.list(sagas)));
+        if (json) store.printJson(SagaJson.list(sagas));
         else print(sagas);
         return Exit.DONE;
     }

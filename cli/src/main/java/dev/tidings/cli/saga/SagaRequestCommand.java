@@ -2,14 +2,14 @@ package dev.tidings.cli.saga;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
-import dev.tidings.postgres.StoreInspection;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.saga.SagaJson;
+import dev.tidings.operations.saga.SagaRequests;
+import dev.tidings.operations.saga.SagaRequests.Answer;
+import dev.tidings.operations.saga.SagaRequests.Asking;
 import dev.tidings.saga.SagaRequest;
-import dev.tidings.saga.SagaStatus;
-import java.util.Arrays;
-import java.util.Locale;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,29 +80,20 @@ abstract class SagaRequestCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (because.isBlank()) throw store.wrong("--because needs a reason.");
-        return store.with(this::ask);
+        return store.withService(this::ask);
     }
 
-    private int ask(StoreInspection inspected) {
-        var saga = wanted.in(inspected, store);
+    private int ask(Service service) throws SQLException {
+        var saga = wanted.in(service.store(), store);
         if (saga == null) return Exit.NOT_SO;
-        boolean asked = inspected.sagas().request(saga.id(), request, because);
-        if (json) store.print(JsonText.indented(JsonText.object().put("asked", asked)));
-        else
+        var answer = SagaRequests.ask(service, saga.id(), new Asking(request, store.who(), because, null));
+        boolean asked = answer instanceof Answer.Asked;
+        if (json) store.printJson(SagaJson.asked(asked));
+        else if (asked)
             store.print(
-                    asked
-                            ? "Requested. The service acts within seconds. To check: "
-                                    + store.command("saga show " + saga.id())
-                            : "The saga is " + saga.status() + ", but "
-                                    + request.name().toLowerCase(Locale.ROOT) + " needs one that is " + statuses()
-                                    + ".");
+                    "Requested. The service acts within seconds. To check: " + store.command("saga show " + saga.id()));
+        else if (answer instanceof Answer.NotAllowed(var why)) store.print(why);
+        else store.complain("There is no such saga.");
         return asked ? Exit.DONE : Exit.NOT_SO;
-    }
-
-    private String statuses() {
-        return Arrays.stream(SagaStatus.values())
-                .filter(request::isFor)
-                .map(Enum::name)
-                .collect(Collectors.joining(" or "));
     }
 }

@@ -28,9 +28,15 @@ final class SagaSelection {
         return found;
     }
 
-    private @Nullable SagaView find(StoreInspection inspected, Store store) {
+    @Nullable
+    SagaView find(StoreInspection inspected, Store store) {
         if (id != null && name == null && key == null) return inspected.sagas().find(id);
         if (id == null && name != null && key != null) return inspected.sagas().find(name, key);
         throw store.wrong("Choose one saga, by its ID or with --name and --key.");
+    }
+
+    @Override
+    public String toString() {
+        return "saga " + (id == null ? name + " " + key : id);
     }
 }

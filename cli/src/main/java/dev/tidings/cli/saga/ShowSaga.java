@@ -2,7 +2,7 @@ package dev.tidings.cli.saga;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.cli.text.JsonText;
+import dev.tidings.operations.saga.SagaJson;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.saga.Sagas.SagaTransition;
 import dev.tidings.saga.Sagas.SagaView;
@@ -31,14 +31,17 @@ final class ShowSaga implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.with(this::show);
+        return store.withOwner(
+                wanted.toString(),
+                service -> wanted.find(service.store(), store) != null,
+                service -> show(service.store()));
     }
 
     private int show(StoreInspection inspected) {
         var saga = wanted.in(inspected, store);
         if (saga == null) return Exit.NOT_SO;
         var log = inspected.sagas().log(saga.id());
-        if (json) store.print(JsonText.indented(SagaJson.withLog(saga, log)));
+        if (json) store.printJson(SagaJson.withLog(saga, log));
         else print(saga, log);
         return Exit.DONE;
     }

@@ -42,6 +42,14 @@ public final class Story {
         return correlations.isEmpty() ? found : about(correlations, stores);
     }
 
+    /** Returns the story of facts that a search has found. */
+    static Story of(List<Told<Entry>> history, List<Told<Unfinished>> unfinished) {
+        var story = new Story();
+        story.history.addAll(history);
+        story.unfinished.addAll(unfinished);
+        return story;
+    }
+
     private static Story about(Collection<String> ids, List<StoreInspection> stores) {
         var story = new Story();
         for (var store : stores) {
