@@ -2,7 +2,6 @@ package dev.tidings.operations.event;
 
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.ProjectionStatus;
-import dev.tidings.postgres.EventInspection.OpenAppend;
 import dev.tidings.postgres.EventInspection.Stream;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.List;
@@ -20,7 +19,14 @@ public final class EventJson {
         return withoutData(event).put("data", event.content().data());
     }
 
-    public static ObjectNode withoutData(EventRecord event) {
+    public static ObjectNode events(List<EventRecord> events, boolean withData) {
+        var root = JSON.createObjectNode();
+        var array = root.putArray("events");
+        for (var each : events) array.add(withData ? event(each) : withoutData(each));
+        return root;
+    }
+
+    private static ObjectNode withoutData(EventRecord event) {
         var content = event.content();
         return JSON.createObjectNode()
                 .put("stream", event.stream().toString())
@@ -42,6 +48,11 @@ public final class EventJson {
         return root;
     }
 
+    public static ObjectNode page(Streams page) {
+        var root = streams(page.streams());
+        return page.next() == null ? root : root.put("next", page.next().toString());
+    }
+
     public static ObjectNode projections(List<ProjectionStatus> all) {
         return JSON.createObjectNode().set("projections", JSON.valueToTree(all));
     }
@@ -54,10 +65,9 @@ public final class EventJson {
             ObjectNode node = JSON.valueToTree(each.status());
             node.put("family", each.family()).put("parkedCount", each.parked());
             each.runners().forEach(node.putArray("runners")::add);
+            if (report.holdUp() != null) node.set("openAppend", JSON.valueToTree(report.holdUp()));
             array.add(node);
         }
-        OpenAppend open = report.holdUp();
-        if (open != null) root.set("openAppend", JSON.valueToTree(open));
         return root;
     }
 

@@ -1,8 +1,6 @@
 package dev.tidings.operations.saga;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** The sagas that a list selects: those of one status, or of a condition that spans several. */
 public enum SagaGroup {
@@ -17,17 +15,6 @@ public enum SagaGroup {
     COMPENSATED,
     CANCELLED,
     ALL;
-
-    /**
-     * Reads a name in any case.
-     *
-     * @throws IllegalArgumentException if no group has this name
-     */
-    public static SagaGroup named(String name) {
-        for (var each : values()) if (each.name().equalsIgnoreCase(name)) return each;
-        throw new IllegalArgumentException("The status must be one of "
-                + Arrays.stream(values()).map(SagaGroup::word).collect(Collectors.joining(", ")) + ".");
-    }
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -139,8 +139,12 @@ final class ServiceSearch {
                             : List.of(),
                     streams,
                     ofStreams,
-                    !bound.query(HAS_HISTORY, row -> true).isEmpty());
+                    hasHistory(bound));
         });
+    }
+
+    static boolean hasHistory(Service bound) throws SQLException {
+        return !bound.query(HAS_HISTORY, row -> true).isEmpty();
     }
 
     List<Entry> history(Set<String> ids) throws SQLException {

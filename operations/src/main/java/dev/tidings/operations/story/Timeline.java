@@ -1,5 +1,7 @@
 package dev.tidings.operations.story;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.tidings.operations.story.Story.Chapter;
 import dev.tidings.operations.story.Story.Told;
 import dev.tidings.postgres.Unfinished;
@@ -25,6 +27,7 @@ public record Timeline(List<Message> messages) {
 
     /**
      * @param cause the id of the message that caused this one, if it is known
+     * @param parent the type of that message, or its id; null unless it is in this timeline
      * @param depth the number of its causes in this timeline
      * @param ended the time of its last event
      */
@@ -33,6 +36,7 @@ public record Timeline(List<Message> messages) {
             @Nullable String type,
             @Nullable String subject,
             @Nullable String cause,
+            @Nullable String parent,
             int depth,
             Instant began,
             Instant ended,
@@ -59,7 +63,7 @@ public record Timeline(List<Message> messages) {
         }
     }
 
-    private record Placed(Chapter chapter, int depth) {}
+    private record Placed(Chapter chapter, @Nullable String parent, int depth) {}
 
     static Timeline of(List<Told<Entry>> history, List<Told<Waiting>> waiting) {
         var rows = new HashMap<Told<Unfinished>, Told<Waiting>>();
@@ -79,8 +83,8 @@ public record Timeline(List<Message> messages) {
     private static List<Placed> inOrder(List<Chapter> chapters) {
         var byCause = Story.byCause(chapters);
         var open = new ArrayDeque<Placed>();
-        for (var root : byCause.getOrDefault(null, List.of())) open.add(new Placed(root, 0));
-        for (var each : chapters) open.add(new Placed(each, 0));
+        for (var root : byCause.getOrDefault(null, List.of())) open.add(new Placed(root, null, 0));
+        for (var each : chapters) open.add(new Placed(each, null, 0));
         var seen = new HashSet<String>();
         var all = new ArrayList<Placed>();
         while (!open.isEmpty()) {
@@ -89,7 +93,10 @@ public record Timeline(List<Message> messages) {
             all.add(next);
             for (var caused :
                     byCause.getOrDefault(next.chapter().id(), List.of()).reversed())
-                open.push(new Placed(caused, next.depth() + 1));
+                open.push(new Placed(
+                        caused,
+                        requireNonNullElse(next.chapter().type(), next.chapter().id()),
+                        next.depth() + 1));
         }
         return all;
     }
@@ -111,6 +118,7 @@ public record Timeline(List<Message> messages) {
                 chapter.type(),
                 chapter.subject(),
                 chapter.causationId(),
+                placed.parent(),
                 placed.depth(),
                 began,
                 ended,
@@ -134,6 +142,11 @@ public record Timeline(List<Message> messages) {
 
     public List<Told<Waiting>> waiting() {
         return messages.stream().flatMap(each -> each.waiting().stream()).toList();
+    }
+
+    /** Returns false if only waiting messages are known. */
+    public boolean hasEvents() {
+        return messages.stream().anyMatch(each -> !each.events().isEmpty());
     }
 
     public long failures() {

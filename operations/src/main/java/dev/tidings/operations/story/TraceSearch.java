@@ -1,5 +1,6 @@
 package dev.tidings.operations.story;
 
+import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.saga.SagaSummary;
 import dev.tidings.operations.story.ServiceSearch.Named;
@@ -79,6 +80,11 @@ public final class TraceSearch {
                 gaps,
                 withoutHistory,
                 isCut);
+    }
+
+    /** Returns whether a service has recorded any history in the last week. */
+    public static boolean hasHistory(Service service) throws SQLException {
+        return ByIndex.read(service, ServiceSearch::hasHistory);
     }
 
     private void add(String service, Named named) {

@@ -1,0 +1,34 @@
+package dev.tidings.console.message;
+
+import dev.tidings.console.sagas.SagaRow;
+import dev.tidings.console.web.Formats;
+import dev.tidings.operations.services.Outage;
+import dev.tidings.operations.story.Story.Told;
+import dev.tidings.operations.story.Trace;
+import dev.tidings.operations.story.Trace.Gap;
+import java.util.List;
+
+/** The result of a search. */
+public record StoryPage(String id, Trace trace, List<Outage> outages) {
+
+    public List<SagaRow> sagas() {
+        return trace.sagas().stream()
+                .map(each -> new SagaRow(each.schema(), each.fact()))
+                .toList();
+    }
+
+    public boolean hasTimedOut() {
+        return trace.gaps().stream().anyMatch(gap -> gap.fact().hasTimedOut());
+    }
+
+    /** Returns the rows at which the search stopped, such as {@code the newest 2,000 sagas of orders}. */
+    public static String stop(Told<Gap> gap) {
+        var rows = Formats.number(Trace.WINDOW);
+        return switch (gap.fact().table()) {
+            case OUTBOX -> rows + " messages in the outbox of " + gap.schema();
+            case SCHEDULED -> "the next " + rows + " scheduled messages of " + gap.schema();
+            case FAILED -> "the newest " + rows + " failed messages of " + gap.schema();
+            case SAGAS -> "the newest " + rows + " sagas of " + gap.schema();
+        };
+    }
+}

@@ -1,0 +1,18 @@
+@import dev.tidings.console.web.*
+@import dev.tidings.operations.services.Answers
+@param View view
+@param Answers<Boolean> model
+@template.layout(view = view, title = "Message", content = @`
+  @template.message.search(view = view)
+  @template.ui.outages(outages = model.outages())
+  @template.ui.card(title = "What you can search for", content = @`
+    <dl class="facts">
+      @template.ui.fact(label = "A message", text = "Its id, its correlation id, or its subject, such as the number of an order")
+      @template.ui.fact(label = "A saga", text = "Its id, or its business key")
+      @template.ui.fact(label = "A stream", content = @`Its id, alone or with its type: <code>order/4711</code>`)
+      @template.ui.fact(label = "A dead letter", content = @`Its number: <code>#17</code>`)
+    </dl>
+    <p class="muted">The text must match exactly. The result shows each message below the one that caused it, who published and handled it, and what still waits.</p>
+  `)
+  @template.message.noHistory(services = model.answers().stream().filter(each -> !each.value()).map(each -> each.service().name()).toList())
+`)

@@ -1,0 +1,71 @@
+@import dev.tidings.console.message.*
+@import dev.tidings.console.sagas.SagaWords
+@import dev.tidings.console.web.*
+@param View view
+@param StoryPage model
+!{var trace = model.trace(); var timeline = trace.timeline(); var waiting = timeline.waiting();}
+@template.layout(view = view, title = "Message " + model.id(), content = @`
+  @template.message.search(view = view)
+  @template.ui.outages(outages = model.outages())
+  @if(!trace.gaps().isEmpty())
+    @template.ui.notice(tone = model.hasTimedOut() || trace.isEmpty() ? Tone.WARNING : Tone.NEUTRAL, content = @`
+      <p id="gaps">
+        <strong>${model.hasTimedOut() ? "The full search ran out of time." : "This was a quick search."}</strong>
+        Where no index helps, it stopped after ${String.join(", ", trace.gaps().stream().map(StoryPage::stop).toList())}.
+        @if(model.hasTimedOut())The command <code>explain</code> has more time.@else<a href="${view.here("full", true)}" rel="nofollow">Search these tables in full</a>, which can take many seconds.@endif
+      </p>
+    `)
+  @endif
+  @if(trace.isCut())
+    @template.ui.notice(tone = Tone.WARNING, content = @`<strong>This id has more than one page can show.</strong> You see a part, mostly the newest. Search for the id of one message to see its story.`)
+  @endif
+  @if(trace.isEmpty() && model.outages().isEmpty())
+    @template.ui.empty(title = "Nothing found for " + model.id(), icon = "search", content = @`
+      The text must match an id, a subject or a key exactly. The history lasts a week, and may lack the last second. A message that only waits in the broker's queue leaves no other trace.
+    `)
+  @endif
+  @if(!timeline.messages().isEmpty())
+    <div class="stats">
+      @template.ui.stat(label = "Messages", value = Formats.number(timeline.messages().size()), hint = "in " + Formats.plural(timeline.services().size(), "service"))
+      @template.ui.stat(label = "Took", value = timeline.hasEvents() ? SagaWords.length(timeline.took()) : "unknown", hint = "began " + Formats.relative(timeline.began(), view.now()))
+      @template.ui.stat(label = "Failed attempts", value = timeline.hasEvents() ? Formats.number(timeline.failures()) : "unknown", tone = timeline.failures() == 0 ? Tone.NEUTRAL : Tone.WARNING, hint = "in the history")
+      @template.ui.stat(label = "Still waiting", value = Formats.number(waiting.size()), tone = waiting.isEmpty() ? Tone.NEUTRAL : waiting.stream().anyMatch(each -> StoryWords.tone(each.fact()) == Tone.ERROR) ? Tone.ERROR : Tone.WARNING, hint = "in the databases")
+    </div>
+  @endif
+  @if(!waiting.isEmpty())
+    @template.ui.card(title = "Still waiting", id = "waiting", content = @`
+      @template.ui.table(label = "Messages that still wait", head = @`<th>Message</th><th>State</th><th>Place and reason</th><th>Since</th><th>Continues</th>`, content = @`
+        @for(var each : waiting)
+          !{var message = each.fact().message();}
+          <tr>
+            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">in ${each.schema()}</span></th>
+            <td>@template.ui.badge(tone = StoryWords.tone(each.fact()), text = StoryWords.state(each.fact()))</td>
+            <td class="wrap"><span class="mono">${message.destination()}</span>@if(message.why() != null)<span class="sub">${SagaWords.cut(message.why(), 300)}</span>@endif</td>
+            <td>@template.ui.time(view = view, at = message.since())</td>
+            <td>@if(message.due() != null)@template.ui.time(view = view, at = message.due())@elseif(StoryWords.tone(each.fact()) == Tone.ERROR)<a class="nowrap" href="${StoryWords.address(each)}">after a replay</a>@endif</td>
+          </tr>
+        @endfor
+      `)
+    `)
+  @endif
+  @if(!trace.sagas().isEmpty())
+    @template.ui.card(title = trace.sagas().size() == 1 ? "Saga" : "Sagas", id = "sagas", content = @`
+      @template.sagas.rows(view = view, label = "Sagas of this story", id = "saga", rows = model.sagas())
+    `)
+  @endif
+  @if(!trace.letters().isEmpty() || !trace.streams().isEmpty())
+    @template.ui.card(title = "With this id", id = "named", content = @`
+      <ul class="story-named">
+        @for(var each : trace.letters())
+          <li>@template.ui.icon(name = "failed")<p><a href="${StoryWords.address(each.schema(), each.fact())}">${StoryWords.name(each.fact())}</a> <span class="muted">in ${each.schema()}, queue ${each.fact().queue()}</span></p></li>
+        @endfor
+        @for(var each : trace.streams())
+          !{var stream = each.fact().id();}
+          <li>@template.ui.icon(name = "events")<p><a href="${view.link("events/stream", "service", each.schema(), "type", stream.type(), "id", stream.id())}">Stream ${stream.toString()}</a> <span class="muted">in ${each.schema()}, ${Formats.plural(each.fact().version(), "event")}</span></p></li>
+        @endfor
+      </ul>
+    `)
+  @endif
+  @if(!timeline.messages().isEmpty())@template.message.timeline(view = view, timeline = timeline, sought = model.id())@endif
+  @template.message.noHistory(services = trace.withoutHistory())
+`)

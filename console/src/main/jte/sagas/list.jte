@@ -1,0 +1,30 @@
+@import dev.tidings.console.sagas.*
+@import dev.tidings.console.web.*
+@import dev.tidings.operations.saga.*
+@param View view
+@param ListPage model
+!{var group = model.query().group();}
+@template.layout(view = view, title = "Sagas", content = @`
+  @template.sagas.top(view = view, status = group.word())
+  @template.ui.live(view = view, content = @`
+    @template.ui.outages(outages = model.answers().outages())
+    @for(var each : model.shown())
+      !{var service = each.service().name(); var page = each.value();}
+      @template.ui.card(title = service, hint = group.isOldestFirst() ? "The oldest first" : "The newest first", id = "sagas-" + service, content = @`
+        @if(page.sagas().isEmpty())
+          <p class="muted">No match so far.</p>
+        @else
+          @template.sagas.rows(view = view, label = "Sagas of " + service, id = "saga", rows = SagaRow.of(service, page.sagas()))
+        @endif
+        @template.ui.pager(
+          label = "More sagas of " + service,
+          text = page.hasStoppedEarly() ? "The search stopped after " + Formats.number(SagaList.WALK) + " sagas. The next page continues there." : Formats.plural(page.sagas().size(), "saga"),
+          first = model.query().after() == null ? null : view.here("after", null),
+          next = page.next() == null ? null : view.here("service", service, "after", page.next()))
+      `)
+    @endfor
+    @if(model.shown().isEmpty() && model.answers().outages().isEmpty())
+      @template.ui.empty(title = "No " + (model.query().after() == null ? "" : "further ") + (group == SagaGroup.ALL ? "" : group.word() + " ") + "sagas" + (model.query().name() == null ? "" : " with this name"), icon = "sagas", content = @`${model.whyEmpty()}`)
+    @endif
+  `)
+`)

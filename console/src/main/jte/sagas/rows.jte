@@ -1,0 +1,25 @@
+@import dev.tidings.console.sagas.*
+@import dev.tidings.console.web.*
+@import java.util.List
+@param View view
+@param String label
+@param String id
+@param List<SagaRow> rows
+@template.ui.table(label = label, head = @`<th>Saga</th><th>Status</th><th>Step and reason</th><th class="number">Duration</th><th>Changed</th>`, content = @`
+  @for(var row : rows)
+    !{var saga = row.saga();}
+    <tr id="${id}-${row.service()}-${saga.id().toString()}">
+      <th scope="row"><a href="${row.address()}">${saga.key()}</a><span class="sub">${saga.name()} in ${row.service()}</span></th>
+      <td>
+        <span class="saga-badges">
+          @template.ui.badge(tone = SagaWords.tone(saga.status()), text = SagaWords.word(saga.status()))
+          @if(saga.failing() != null)@template.ui.badge(tone = Tone.ERROR, text = "failing")@endif
+          @if(saga.pending() != null)@template.ui.badge(tone = Tone.INFO, text = "request pending")@endif
+        </span>
+      </td>
+      <td class="wrap saga-step">${SagaWords.current(saga)}@if(!row.trouble().isEmpty())<span class="sub clamp">${row.trouble()}</span>@endif</td>
+      <td class="number">${Formats.age(saga.took(view.now()))}</td>
+      <td>@template.ui.time(view = view, at = saga.changed())</td>
+    </tr>
+  @endfor
+`)
