@@ -52,7 +52,7 @@ class RunningDemoTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"BROKER_URI", "DATABASE_URL", "DATABASE_USER", "DATABASE_PASSWORD"})
+    @ValueSource(strings = {"BROKER_URI", "DATABASE_URL", "DATABASE_USER", "DATABASE_PASSWORD", "DATABASE_URL_2"})
     void one_variable_of_the_operator_rules_out_all_of_the_demo(String name, @TempDir Path checkout) throws Exception {
         try (var demo = FileChannel.open(announce(checkout, NOWHERE), WRITE)) {
             assertThat(demo.lock().isValid()).isTrue();

@@ -40,7 +40,9 @@ public record EnvironmentVariables(Map<String, String> variables) {
 
     /** Returns whether any address or credential is set. */
     public boolean namesAServer() {
-        return brokerUri() != null || databaseUrl() != null || databaseUser() != null || databasePassword() != null;
+        // The console reads further databases from names with a number.
+        return variables.keySet().stream()
+                .anyMatch(name -> name.matches("TIDINGS_(BROKER_URI|DATABASE_(URL|USER|PASSWORD)(_\\d+)?)") && get(name) != null);
     }
 
     /**
