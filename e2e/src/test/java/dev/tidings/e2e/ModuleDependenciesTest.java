@@ -46,6 +46,16 @@ class ModuleDependenciesTest {
                     "dev.tidings.shop..");
 
     @ArchTest
+    static final ArchRule the_shop_uses_only_the_public_api_but_to_start_the_console = noClasses()
+            .that()
+            .resideInAPackage("dev.tidings.shop..")
+            .and()
+            .doNotHaveSimpleName("DemoConsole")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.tidings..internal..", "dev.tidings.operations..", "dev.tidings.console..");
+
+    @ArchTest
     static final ArchRule json_knows_no_other_adapter = noClasses()
             .that()
             .resideInAPackage("dev.tidings.json..")

@@ -53,7 +53,8 @@ final class DemoProcess implements AutoCloseable {
                         classPath,
                         "dev.tidings.shop.Launcher",
                         "demo",
-                        "--fresh")
+                        "--fresh",
+                        "--console-port=0")
                 .directory(directory.toFile())
                 .redirectError(directory.resolve(ERRORS).toFile());
         // Otherwise the demo would use the caller's broker or database.

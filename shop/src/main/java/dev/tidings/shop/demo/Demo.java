@@ -40,6 +40,7 @@ public final class Demo implements AutoCloseable {
     private final Deque<Running> parts = new ArrayDeque<>();
     private boolean closed;
     private @Nullable Observer observer;
+    private @Nullable Consumer<URI> linkPrinter;
     private URI broker = URI.create("amqp://127.0.0.1");
     private DatabaseAccess database = new DatabaseAccess("", "", "");
 
@@ -93,6 +94,9 @@ public final class Demo implements AutoCloseable {
         begin(Part.INVENTORY, progress, () -> start(InventoryService.SERVICE, Part.INVENTORY, Map.of()));
         begin(Part.ORDERS, progress, () -> start(OrderService.SERVICE, Part.ORDERS, Map.of()));
         begin(Part.USERS, progress, () -> start(UserService.SERVICE, Part.USERS, Map.of()));
+        var printer = linkPrinter;
+        if (printer != null)
+            begin(Part.CONSOLE, progress, () -> DemoConsole.start(portOf(Part.CONSOLE), database, broker, printer));
         var observer = this.observer;
         if (observer != null) begin(Part.PROMETHEUS, progress, () -> observe(observer));
     }
@@ -104,6 +108,15 @@ public final class Demo implements AutoCloseable {
      */
     void observeWith(Observation.Programs programs, Path rules) {
         observer = new Observer(programs, rules);
+    }
+
+    /**
+     * Makes {@link #start} start the console too.
+     *
+     * @param printer shows the link that somebody asks for on the login page
+     */
+    void serveConsole(Consumer<URI> printer) {
+        linkPrinter = printer;
     }
 
     private record Observer(Observation.Programs programs, Path rules) {}
@@ -199,11 +212,19 @@ public final class Demo implements AutoCloseable {
         return database;
     }
 
-    synchronized Mailbox mailbox() {
+    Mailbox mailbox() {
+        return running(Mailbox.class);
+    }
+
+    DemoConsole console() {
+        return running(DemoConsole.class);
+    }
+
+    private synchronized <T> T running(Class<T> type) {
         return parts.stream()
                 .map(Running::running)
-                .filter(Mailbox.class::isInstance)
-                .map(Mailbox.class::cast)
+                .filter(type::isInstance)
+                .map(type::cast)
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException("the demo does not run"));
     }
@@ -271,7 +292,8 @@ public final class Demo implements AutoCloseable {
         if (!taken.isEmpty())
             throw new DemoException("Already in use on 127.0.0.1: port " + String.join(", port ", taken)
                     + ". Another demo may be running: stop it and try again. If a killed demo left PostgreSQL running,"
-                    + " start a demo in the same directory to stop it.");
+                    + " start a demo in the same directory to stop it."
+                    + (taken.getFirst().endsWith("(console)") ? " --console-port moves the console." : ""));
     }
 
     /**
@@ -283,6 +305,7 @@ public final class Demo implements AutoCloseable {
             case BROKER -> settings.broker() == null;
             case DATABASE ->
                 settings.database() == null && !DemoState.of(settings).hasOrphanedDatabase();
+            case CONSOLE -> linkPrinter != null;
             case PROMETHEUS, ALERTMANAGER -> observer != null;
             default -> true;
         };

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         name = "demo",
         description = {
             "Starts an embedded broker, PostgreSQL, a mail server, a payment gateway and the services in one JVM.",
-            "Prints their addresses and shows the events live. It needs only a JDK and Maven.",
+            "Prints a link to the console and the addresses, and shows the events live. It needs only a JDK and Maven.",
             "Ctrl-C stops the demo. Its data is kept for the next start."
         },
         mixinStandardHelpOptions = true,
@@ -36,6 +36,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     /** Exit code if a check fails; see docs/operations/command-line.md. */
     private static final int NOT_SO = 3;
+
+    private static final int HIGHEST_PORT = 65_535;
 
     /** The repository's root, which the launcher names. Without the launcher it is the working directory. */
     private static final Path CHECKOUT = Path.of(System.getProperty("tidings.checkout", ""));
@@ -70,6 +72,12 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean traffic;
 
     @Option(
+            names = "--console-port",
+            paramLabel = "<port>",
+            description = "Port of the console; 0 for any free one; default ${DEFAULT-VALUE}.")
+    private int consolePort = Part.CONSOLE.documentedPort();
+
+    @Option(
             names = "--directory",
             paramLabel = "<path>",
             description = "Data directory of the embedded parts; default ${DEFAULT-VALUE}.")
@@ -82,7 +90,11 @@ public final class DemoCommand implements Callable<Integer> {
                     "--once stops before the metrics show anything. Leave out either --observe or --once.");
         if (once && traffic)
             throw new DemoException("--once checks that nothing goes wrong. Leave out either --traffic or --once.");
-        var settings = DemoSettings.of(directory.toAbsolutePath().normalize(), System.getenv());
+        if (consolePort < 0 || consolePort > HIGHEST_PORT)
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--console-port must be a number from 0 to " + HIGHEST_PORT + ".");
+        var settings = DemoSettings.of(directory.toAbsolutePath().normalize(), System.getenv())
+                .withPort(Part.CONSOLE, consolePort);
         var screen = Screen.of(spec.commandLine().getOut());
         return once ? runOnce(settings, screen) : follow(settings, screen);
     }
@@ -92,6 +104,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (fresh) wipe(settings);
         DemoLog.sendTo(settings.log());
         var demo = new Demo(settings);
+        demo.serveConsole(screen::loginLink);
         if (observe) demo.observeWith(Observation.Programs.find(), RULES.toAbsolutePath());
         var started = new AtomicBoolean();
         Runtime.getRuntime().addShutdownHook(closing(demo, () -> {
@@ -101,6 +114,7 @@ public final class DemoCommand implements Callable<Integer> {
         started.set(true);
         Shelves.fill(demo.client());
         announce(demo, screen);
+        screen.loginLink(demo.console().loginLink());
         screen.listeners(demo.listeners());
         screen.invitation(demo, traffic);
         demo.follow(event -> {

@@ -35,6 +35,10 @@ public record DemoSettings(
         return new DemoSettings(elsewhere, programs, ports, broker, database);
     }
 
+    DemoSettings withPort(Part part, int port) {
+        return new DemoSettings(directory, programs, ports.with(part, port), broker, database);
+    }
+
     boolean isOnRealParts() {
         return broker != null || database != null;
     }

@@ -2,6 +2,7 @@ package dev.tidings.shop.demo;
 
 /** Parts of the demo, each with a port. */
 public enum Part {
+    CONSOLE("console", 3000),
     USERS("user-service", 3001),
     EMAILS("email-service", 3002),
     ORDERS("order-service", 3003),

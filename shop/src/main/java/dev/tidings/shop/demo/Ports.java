@@ -30,6 +30,10 @@ public record Ports(Map<Part, Integer> byPart) {
         return port;
     }
 
+    Ports with(Part changed, int port) {
+        return each(part -> part == changed ? port : of(part));
+    }
+
     URI http(Part part, String path) {
         return URI.create("http://127.0.0.1:" + of(part) + path);
     }

@@ -1,6 +1,7 @@
 package dev.tidings.shop.demo;
 
 import java.io.PrintWriter;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -46,6 +47,12 @@ final class Screen {
 
     void starting(String part) {
         line(paint(Style.faint, "starting " + part + " …"));
+    }
+
+    synchronized void loginLink(URI link) {
+        line("");
+        line(paint(Style.bold, "Open the console:") + " " + paint(Style.fg_cyan, link.toString()));
+        line(paint(Style.faint, "The link logs in once. The console's login page prints a new one here."));
     }
 
     void listeners(List<Demo.Listener> listeners) {

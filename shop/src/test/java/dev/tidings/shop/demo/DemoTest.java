@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -75,6 +77,34 @@ class DemoTest {
         tool.awaitStory(ids.get("dead letter"), "replayed", "email.sent");
         tool.awaitStory(ids.get("stuck saga"), "is CANCELLED", "email.sent");
         tool.awaitStory(ids.get("retry"), "email.sent");
+    }
+
+    @Test
+    void the_console_shows_all_services_and_prints_a_new_link_on_request(World world) throws Exception {
+        var printed = new CopyOnWriteArrayList<URI>();
+        try (var console =
+                DemoConsole.start(0, world.demo().database(), world.demo().broker(), printed::add)) {
+            var root = console.loginLink().resolve("/");
+            assertThat(Http.get(root).status()).isEqualTo(401);
+
+            Http.post(root.resolve("login"), "");
+            var cookie = Http.get(printed.getFirst()).header("Set-Cookie").split(";", 2)[0];
+
+            var flow = HttpRequest.newBuilder(root.resolve("api/v1/flow")).header("Cookie", cookie);
+            await().untilAsserted(() -> assertThat(Http.send(flow).response().body())
+                    .contains("order_service_tidings", "payment_service_tidings", "email.order.queue"));
+        }
+    }
+
+    @Test
+    void a_taken_port_of_the_console_names_the_option(@TempDir Path directory) throws Exception {
+        try (var squatter = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var demo = new Demo(World.settings(directory).withPort(Part.CONSOLE, squatter.getLocalPort()))) {
+            demo.serveConsole(link -> {});
+
+            assertThatThrownBy(() -> demo.start(part -> {}))
+                    .hasMessageContainingAll("port " + squatter.getLocalPort() + " (console)", "--console-port");
+        }
     }
 
     private record Operator(Map<String, String> variables) {
