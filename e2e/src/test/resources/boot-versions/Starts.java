@@ -21,7 +21,7 @@ public class Starts {
     public static void main(String[] arguments) throws Exception {
         try (var context = new SpringApplicationBuilder(WithDetails.class)
                 .web(WebApplicationType.NONE)
-                .run()) {
+                .run("--tidings.console.enabled=false")) {
             var tidings = context.getBean(Tidings.class);
             while (!(tidings.status() instanceof BrokerStatus.Connected)) Thread.sleep(20);
             System.out.println("With connection details: " + tidings.status());

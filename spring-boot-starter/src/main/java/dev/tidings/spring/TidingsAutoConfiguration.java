@@ -78,7 +78,8 @@ import org.springframework.util.StringUtils;
     TracingConfiguration.class,
     MicrometerTracingConfiguration.class,
     ActuatorConfiguration.class,
-    ContractsConfiguration.class
+    ContractsConfiguration.class,
+    ConsoleConfiguration.class
 })
 public final class TidingsAutoConfiguration {
 

@@ -39,6 +39,7 @@ import org.springframework.util.unit.DataSize;
  * @param store Outbox and inbox.
  * @param personalData Encryption of record components with @Personal.
  * @param limits Limits for received messages.
+ * @param console The web console inside this application.
  */
 @ConfigurationProperties("tidings")
 record TidingsProperties(
@@ -56,7 +57,8 @@ record TidingsProperties(
         @DefaultValue Broker broker,
         @DefaultValue Store store,
         @DefaultValue PersonalData personalData,
-        @DefaultValue Limits limits) {
+        @DefaultValue Limits limits,
+        @DefaultValue Console console) {
 
     TidingsProperties {
         requireNotNegative("tidings.start-timeout", startTimeout);
@@ -221,6 +223,42 @@ record TidingsProperties(
             return dev.tidings.Limits.DEFAULT
                     .maxBytes(Math.toIntExact(maxBytes.toBytes()))
                     .maxDepth(maxDepth);
+        }
+    }
+
+    /**
+     * The web console inside this application. Each role includes the rights of those before it.
+     *
+     * @param enabled Whether to serve the console. It needs the dependency tidings-console, a servlet container and a
+     *     login.
+     * @param path Path of the console below the context path.
+     * @param viewerRole The application's role that may see counts, lists and findings.
+     * @param readerRole The application's role that may also see bodies, headers, stack traces and states.
+     * @param operatorRole The application's role that may also change things.
+     */
+    record Console(
+            @DefaultValue("false") boolean enabled,
+            @DefaultValue("/tidings") String path,
+            @DefaultValue("TIDINGS_VIEWER") String viewerRole,
+            @DefaultValue("TIDINGS_READER") String readerRole,
+            @DefaultValue("TIDINGS_OPERATOR") String operatorRole) {
+
+        Console {
+            if (!path.matches("(/[A-Za-z0-9_-][A-Za-z0-9._-]*)+/?"))
+                throw new InvalidPropertyException(
+                        "tidings.console.path",
+                        "is '" + path + "'",
+                        "Set it to a path of its own, such as /tidings or /admin/messages.");
+            path = path.replaceFirst("/$", "");
+            requireRole("tidings.console.viewer-role", viewerRole);
+            requireRole("tidings.console.reader-role", readerRole);
+            requireRole("tidings.console.operator-role", operatorRole);
+        }
+
+        private static void requireRole(String key, String role) {
+            if (role.isBlank())
+                throw new InvalidPropertyException(
+                        key, "is empty", "Set it to a role of the application. A role that nobody has admits nobody.");
         }
     }
 

@@ -153,6 +153,14 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
                 .single();
     }
 
+    void addDeadLetter(String queue) {
+        outside().sql("""
+            insert into tidings.unhandled (queue, state, source, message_id, time, type, correlation_id, blocks, attempts,
+                   ended, first_failure, last_failure, reason, detail, exchange, routing_key, properties, body)
+            values (?, 'DEAD', '/ships', 'm1', now(), 'ship.sighted', 'c1', false, 1,
+                   1, now(), now(), 'handler-failed', 'no room', 'ship.events', 'ship.sighted', '{"headers":{}}', '{}')""").param(queue).update();
+    }
+
     void run(String sql) {
         outside().sql(sql).update();
     }

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -25,8 +27,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * One application with JPA, Flyway, Actuator, tracing and Spring AMQP on each supported version of Spring Boot, with the
- * dependencies that this version chooses. Its sources are in {@code src/test/resources/boot-versions}.
+ * One application with JPA, Flyway, Actuator, tracing, Spring AMQP and the console on each supported version of Spring
+ * Boot, with the dependencies that this version chooses. Its sources are in {@code src/test/resources/boot-versions}.
  */
 @Tag("rabbitmq")
 @Tag("faults")
@@ -91,6 +93,7 @@ class BootVersionsTest {
             onlyTheCommittedOrderLeaves(application, database, channel);
             aDuplicateTakesEffectOnce(database, channel);
             healthAndMetricsShowTidings(application);
+            theConsoleSeesTheBrokerAndItsFormPassesSpringSecurity(application);
             moreHandlersThanConnectionsKeepTenantAndTrace(application, database);
             assertThat(application.post("/weights", "request").body()).isEqualTo("500");
             await().until(() -> application.log().contains("Counted in main")); // a broadcast of a recurring message
@@ -155,6 +158,21 @@ class BootVersionsTest {
                         .at("/measurements/0/value")
                         .asDouble(0)
                 == 1);
+    }
+
+    private static void theConsoleSeesTheBrokerAndItsFormPassesSpringSecurity(RunningApplication application)
+            throws Exception {
+        await().untilAsserted(() ->
+                assertThat(application.console("api/v1/doctor", null).body()).contains("RabbitMQ", "shipping.queue"));
+        var page = application.console("activity/new?service=tidings&verb=discard&all=true", null);
+        var form = Pattern.compile("type=\"hidden\" name=\"(.*?)\" value=\"(.*?)\"")
+                .matcher(page.body())
+                .results()
+                .map(field -> field.group(1) + "=" + field.group(2))
+                .collect(Collectors.joining("&"));
+
+        assertThat(form).contains("_csrf=");
+        assertThat(application.console("activity/new", form).statusCode()).isEqualTo(303);
     }
 
     /** Before Spring Boot 4.1, each handler takes a connection at its start. */

@@ -7,6 +7,7 @@ import dev.tidings.testkit.internal.process.Watchdog;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.io.File;
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -29,7 +32,8 @@ final class RunningApplication implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(10);
 
     private final int port = FreePort.take();
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient http =
+            HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
     private final Path log;
     private final Process process;
 
@@ -73,6 +77,15 @@ final class RunningApplication implements AutoCloseable {
 
     JsonNode get(String path) throws IOException, InterruptedException {
         return JsonMapper.shared().readTree(send(request(path)).body());
+    }
+
+    /** @param form null for a GET */
+    HttpResponse<String> console(String address, @Nullable String form) throws IOException, InterruptedException {
+        var login = Base64.getEncoder().encodeToString("ada:lovelace".getBytes(ISO_8859_1));
+        var request = request("/tidings/" + address).header("Authorization", "Basic " + login);
+        if (form == null) return send(request);
+        return send(request.header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(form)));
     }
 
     @Override

@@ -83,7 +83,8 @@ final class UserProjects {
                 project.resolve("Starts.java"),
                 Files.readString(SOURCES.resolve("Starts.java")).replace(Boot.V3_5.details(), boot.details()));
         var sources = new ArrayList<>(List.of(starts));
-        for (var name : List.of("Orders", "OrdersTest", "Parcels")) sources.add(SOURCES.resolve(name + ".java"));
+        for (var name : List.of("Orders", "OrdersTest", "Parcels", "Security"))
+            sources.add(SOURCES.resolve(name + ".java"));
         Tools.compile(sources, classPath, classes);
         Files.copy(SOURCES.resolve("application.properties"), classes.resolve("application.properties"));
         Files.copy(

@@ -30,6 +30,7 @@ final class TestBeans implements BeanDefinitionRegistryPostProcessor {
 
     private static final String TIDINGS = "tidings";
     private static final String STORE = "tidingsStore";
+    private static final String CONSOLE_REQUIREMENTS = "tidingsConsoleRequirements";
 
     private final Encodings encodings = new Encodings();
     private final RunningWork work = new RunningWork();
@@ -49,6 +50,8 @@ final class TestBeans implements BeanDefinitionRegistryPostProcessor {
                 RecordingBroker.class,
                 () -> new RecordingBroker(beans.getBean(InMemoryBroker.class), encodings));
         if (beans.containsBeanDefinition(STORE)) replaceStore(beans);
+        // A slice has no servlet container, and must start with the application's properties.
+        if (beans.containsBeanDefinition(CONSOLE_REQUIREMENTS)) beans.removeBeanDefinition(CONSOLE_REQUIREMENTS);
         if (namesOf(beans, Transactions.class).isEmpty())
             define(beans, "tidingsTransactions", Transactions.class, Transactions::none);
         define(beans, "tidingsLoops", Loops.class, () -> loops);

@@ -51,6 +51,13 @@ class ContextTest {
     record Rung(int times) {}
 
     @Test
+    void a_slice_starts_although_the_application_serves_the_console() {
+        withoutDatabase
+                .withPropertyValues("tidings.console.enabled=true")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
     void only_schemas_of_tests_are_cleared_and_dropped() {
         var old = "tidings_test_" + Instant.now().minus(Duration.ofDays(2)).getEpochSecond() + "_0000000";
         var running = TestSchema.newName();

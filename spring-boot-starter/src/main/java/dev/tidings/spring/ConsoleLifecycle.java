@@ -1,0 +1,78 @@
+package dev.tidings.spring;
+
+import dev.tidings.console.Console;
+import dev.tidings.operations.access.BrokerAccess;
+import dev.tidings.operations.services.Services;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+
+/** Runs the console with the application, so that bulk jobs continue before anybody opens a page. */
+final class ConsoleLifecycle implements SmartLifecycle {
+
+    /** Below the phases of the web server: the console starts before the first request, and stops after the last. */
+    private static final int PHASE = DEFAULT_PHASE - 4096;
+
+    private static final String BROKER = "tidingsBroker";
+
+    private final Supplier<Services> services;
+    private volatile @Nullable Console console;
+
+    private ConsoleLifecycle(Supplier<Services> services) {
+        this.services = services;
+    }
+
+    /** The console shows only the application's own schema, because its roles say nothing about other services. */
+    static ConsoleLifecycle of(TidingsProperties properties, DataSource pool, ConfigurableApplicationContext context) {
+        var schema = properties.store().schema();
+        var name = context.getEnvironment().getProperty("spring.application.name", schema);
+        var broker = brokerOf(properties, context);
+        return new ConsoleLifecycle(() -> {
+            var builder = Services.builder().database(name, pool, schema);
+            return (broker == null ? builder : builder.broker(broker)).build();
+        });
+    }
+
+    /** Returns null if the application has a broker of its own, because the properties may then name another one. */
+    private static @Nullable BrokerAccess brokerOf(
+            TidingsProperties properties, ConfigurableApplicationContext context) {
+        var beans = context.getBeanFactory();
+        boolean isOfStarter = beans.containsBeanDefinition(BROKER)
+                && RabbitBrokerConfiguration.class
+                        .getName()
+                        .equals(beans.getBeanDefinition(BROKER).getFactoryBeanName());
+        if (!isOfStarter) return null;
+        var login = BrokerLogin.of(properties.broker(), context);
+        return BrokerAccess.of(login.address(), login.credentials(), login.sslContexts());
+    }
+
+    /** Returns null before the start and after the stop. */
+    @Nullable
+    Console console() {
+        return console;
+    }
+
+    @Override
+    public void start() {
+        if (console == null) console = Console.start(services.get());
+    }
+
+    @Override
+    public void stop() {
+        var running = console;
+        console = null;
+        if (running != null) running.close();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return console != null;
+    }
+
+    @Override
+    public int getPhase() {
+        return PHASE;
+    }
+}
