@@ -8,7 +8,7 @@
 @template.layout(view = view, title = status.name(), content = @`
   @template.ui.live(view = view, seconds = model.isRetrying() ? 2 : 5, content = @`
     @template.ui.head(title = status.name(), parent = "Events", parentHref = "events",
-      lead = "A projection of " + model.service() + (status.isLive() ? ". This version is live: readers see its tables." : ". This version is not live: readers do not see its tables."),
+      lead = "A projection of the service " + model.service() + (status.isLive() ? ". This version is live: readers see its tables." : ". This version is not live: readers do not see its tables."),
       badges = @`@template.ui.badge(tone = condition.tone(), text = condition.word())`)
     @template.events.holdUp(service = model.service(), open = model.report().holdUp())
     @if(projection.isStopped())

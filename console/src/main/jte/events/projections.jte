@@ -10,7 +10,7 @@
   @for(var row : rows)
     !{var projection = row.projection(); var status = projection.status(); var condition = Condition.of(projection); var address = EventRoutes.projectionAddress(row.service(), status.name());}
     <tr>
-      <th scope="row"><a href="${address}">${status.name()}</a><span class="sub">${status.isLive() ? "live" : "not live"}, in ${row.service()}</span></th>
+      <th scope="row"><a href="${address}">${status.name()}</a><span class="sub">${status.isLive() ? "live" : "not live"} · service ${row.service()}</span></th>
       <td>@template.ui.badge(tone = condition.tone(), text = condition.word())</td>
       <td class="number">@if(status.age().isZero())<span class="muted">none</span>@else${Formats.age(status.age())}@endif</td>
       <td class="number">${Formats.number(status.behind())}</td>

@@ -7,6 +7,17 @@
 @template.layout(view = view, title = "Message " + model.id(), content = @`
   @template.message.search(view = view)
   @template.ui.outages(outages = model.outages())
+  @if(!trace.letters().isEmpty() || !trace.streams().isEmpty())
+    <ul class="story-named" id="named" aria-label="With this id">
+      @for(var each : trace.letters())
+        <li>@template.ui.icon(name = "failed")<p><a href="${StoryWords.address(each.schema(), each.fact())}">${StoryWords.name(each.fact())}</a> <span class="muted">in the service ${each.schema()}, queue ${each.fact().queue()}</span></p></li>
+      @endfor
+      @for(var each : trace.streams())
+        !{var stream = each.fact().id();}
+        <li>@template.ui.icon(name = "events")<p><a href="${view.link("events/stream", "service", each.schema(), "type", stream.type(), "id", stream.id())}">Stream ${stream.toString()}</a> <span class="muted">in the service ${each.schema()}, ${Formats.plural(each.fact().version(), "event")}</span></p></li>
+      @endfor
+    </ul>
+  @endif
   @if(!trace.gaps().isEmpty())
     @template.ui.notice(tone = model.hasTimedOut() || trace.isEmpty() ? Tone.WARNING : Tone.NEUTRAL, content = @`
       <p id="gaps">
@@ -34,13 +45,13 @@
   @endif
   @if(!waiting.isEmpty())
     @template.ui.card(title = "Still waiting", id = "waiting", content = @`
-      @template.ui.table(label = "Messages that still wait", head = @`<th>Message</th><th>State</th><th>Place and reason</th><th>Since</th><th>Continues</th>`, content = @`
+      @template.ui.table(label = "Messages that still wait", head = @`<th>Message</th><th>State</th><th>Where</th><th>Since</th><th>Continues</th>`, content = @`
         @for(var each : waiting)
           !{var message = each.fact().message();}
           <tr>
-            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">in ${each.schema()}</span></th>
+            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">service ${each.schema()}</span></th>
             <td>@template.ui.badge(tone = StoryWords.tone(each.fact()), text = StoryWords.state(each.fact()))</td>
-            <td class="wrap"><span class="mono">${message.destination()}</span>@if(message.why() != null)<span class="sub">${SagaWords.cut(message.why(), 300)}</span>@endif</td>
+            <td class="wrap"><span class="mono">${StoryWords.place(message.destination())}</span>@if(message.why() != null)<span class="sub">${SagaWords.cut(message.why(), 300)}</span>@endif</td>
             <td>@template.ui.time(view = view, at = message.since())</td>
             <td>@if(message.due() != null)@template.ui.time(view = view, at = message.due())@elseif(StoryWords.tone(each.fact()) == Tone.ERROR)<a class="nowrap" href="${StoryWords.address(each)}">after a replay</a>@endif</td>
           </tr>
@@ -51,19 +62,6 @@
   @if(!trace.sagas().isEmpty())
     @template.ui.card(title = trace.sagas().size() == 1 ? "Saga" : "Sagas", id = "sagas", content = @`
       @template.sagas.rows(view = view, label = "Sagas of this story", id = "saga", rows = model.sagas())
-    `)
-  @endif
-  @if(!trace.letters().isEmpty() || !trace.streams().isEmpty())
-    @template.ui.card(title = "With this id", id = "named", content = @`
-      <ul class="story-named">
-        @for(var each : trace.letters())
-          <li>@template.ui.icon(name = "failed")<p><a href="${StoryWords.address(each.schema(), each.fact())}">${StoryWords.name(each.fact())}</a> <span class="muted">in ${each.schema()}, queue ${each.fact().queue()}</span></p></li>
-        @endfor
-        @for(var each : trace.streams())
-          !{var stream = each.fact().id();}
-          <li>@template.ui.icon(name = "events")<p><a href="${view.link("events/stream", "service", each.schema(), "type", stream.type(), "id", stream.id())}">Stream ${stream.toString()}</a> <span class="muted">in ${each.schema()}, ${Formats.plural(each.fact().version(), "event")}</span></p></li>
-        @endfor
-      </ul>
     `)
   @endif
   @if(!timeline.messages().isEmpty())@template.message.timeline(view = view, timeline = timeline, sought = model.id())@endif

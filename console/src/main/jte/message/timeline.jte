@@ -36,7 +36,7 @@
             !{var entry = event.entry();}
             <li class="${StoryWords.tone(event).css()}">
               @template.ui.icon(name = StoryWords.icon(event))
-              <p><strong>${event.service()}</strong> ${StoryWords.verb(event)} <span class="mono">${entry.place()}</span>@if(entry.detail() != null)<span class="sub toned">${SagaWords.cut(entry.detail(), 500)}</span>@endif</p>
+              <p><strong>${event.service()}</strong> ${StoryWords.verb(event)} <span class="mono">${StoryWords.place(entry.place())}</span>@if(entry.detail() != null)<span class="sub toned">${SagaWords.cut(entry.detail(), 500)}</span>@endif</p>
               <time datetime="${entry.at().toString()}" title="${Formats.exact(entry.at())}">${axis.offset(entry.at())}</time>
             </li>
           @endfor

@@ -14,16 +14,23 @@
         A saga appears here when its start event arrives, and stays until the retention deletes it. A service defines one with <code>Saga.named(…)</code>.
       `)
     @endif
-    @if(!troubled.isEmpty())
-      !{long stuck = model.total(OfName::stuck); long failing = model.total(OfName::failing);}
+    !{long stuck = model.total(OfName::stuck); long failing = model.total(OfName::failing);}
+    @if(stuck + failing > 0)
       @template.ui.card(title = "Need a person", hint = "Stuck sagas first, then those that keep failing. The oldest first.", id = "troubled", actions = @`
         @if(stuck > 0)<a class="button small" href="${view.here("status", "stuck")}">${Formats.count(stuck, SagaCounts.BOUND)} stuck</a>@endif
         @if(failing > 0)<a class="button small" href="${view.here("status", "failing")}">${Formats.count(failing, SagaCounts.BOUND)} failing</a>@endif
       `, content = @`
-        @template.sagas.rows(view = view, label = "Sagas that need a person", id = "troubled", rows = troubled)
+        @if(troubled.isEmpty())
+          <p class="muted">They follow thousands of sagas with other names. The full list continues there.</p>
+        @else
+          @template.sagas.rows(view = view, label = "Sagas that need a person", id = "troubled", rows = troubled)
+        @endif
       `)
-    @elseif(!names.isEmpty() && model.answers().outages().isEmpty())
+    @elseif(!names.isEmpty() && model.answers().outages().isEmpty() && !model.hasMoreNames())
       @template.ui.notice(tone = Tone.OK, content = @`No saga is stuck, and none keeps failing.`)
+    @endif
+    @if(model.hasMoreNames())
+      @template.ui.notice(tone = Tone.WARNING, content = @`The summary covers the first ${SagaCounts.MOST_NAMES} names of each service. The tab Stuck covers all.`)
     @endif
     @if(!names.isEmpty())
       @template.ui.card(title = "By name", id = "counts", hint = model.hasOlder() || model.hasMoreActive() ? "A + marks a count that stopped early. Ended sagas count among the newest 10,000 of each service." : "", content = @`
@@ -34,7 +41,7 @@
           @for(var each : names)
             !{var counts = each.counts();}
             <tr>
-              <th scope="row"><a href="${view.link("sagas", "service", each.service(), "name", counts.name(), "status", "all")}">${counts.name()}</a><span class="sub">in ${each.service()}</span></th>
+              <th scope="row"><a href="${view.link("sagas", "service", each.service(), "name", counts.name(), "status", "all")}">${counts.name()}</a><span class="sub">service ${each.service()}</span></th>
               @template.sagas.count(of = each, status = "stuck", count = counts.stuck(), tone = Tone.ERROR)
               @template.sagas.count(of = each, status = "failing", count = counts.failing(), tone = Tone.ERROR)
               @template.sagas.count(of = each, status = "running", count = counts.running(), more = counts.hasMoreActive())

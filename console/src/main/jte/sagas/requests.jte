@@ -8,11 +8,11 @@
 @if(!offers.isEmpty())
   @template.ui.card(title = view.mayOperate() ? "What you can do" : "What an operator can do", id = "requests", content = @`
     @for(var offer : offers)
-      !{var verb = SagaWords.capital(offer.verb()); boolean isMild = offer.request() == SagaRequest.RESUME || offer.request() == SagaRequest.RETRY;}
+      !{var button = SagaWords.button(offer.request()); var style = offer.request() == SagaRequest.RESUME ? "primary" : offer.request() == SagaRequest.RETRY ? "" : "danger";}
       <div class="saga-offer" id="offer-${offer.verb()}">
-        @if(!view.mayOperate())<strong>${verb}</strong>@endif
-        @template.ui.confirm(view = view, id = offer.verb(), action = model.address() + "/" + offer.verb(), button = verb, submit = verb + " the " + (offer.request() == SagaRequest.SKIP || offer.request() == SagaRequest.RETRY ? "step" : "saga"),
-          style = offer.request() == SagaRequest.RESUME ? "primary" : isMild ? "" : "danger", title = verb + (offer.request() == SagaRequest.SKIP || offer.request() == SagaRequest.RETRY ? " the step of " : " ") + saga.name() + " " + saga.key() + "?", whyRequired = true, content = @`
+        @if(!view.mayOperate())<strong>${button}</strong>@endif
+        @template.ui.confirm(view = view, id = offer.verb(), action = model.address() + "/" + offer.verb(), button = button, style = style,
+          title = button + ": " + saga.name() + " " + saga.key(), whyRequired = true, content = @`
           <p>${offer.effect()}</p>
           @if(offer.request() == SagaRequest.SKIP)<p>Skip only after you have checked, or done by hand, what the step stands for. You cannot take it back.</p>@endif
           @if(saga.pending() != null)<p>This replaces the pending request to ${SagaRequests.verb(saga.pending().request())}.</p>@endif

@@ -4,7 +4,7 @@
 @import dev.tidings.saga.SagaStatus
 @param View view
 @param SagaPage model
-!{var saga = model.saga(); var steps = model.report().steps();}
+!{var saga = model.saga(); var steps = model.report().steps(); var diagram = StepDiagram.of(steps, view.now());}
 @template.layout(view = view, title = saga.name() + " " + saga.key(), content = @`
   @template.ui.live(view = view, seconds = saga.pending() == null ? 5 : 1, active = !saga.status().hasEnded(), content = @`
     @template.ui.head(title = saga.name() + " " + saga.key(), parent = "Sagas", parentHref = "sagas",
@@ -12,8 +12,8 @@
       actions = @`<a class="button" href="${view.link("message", "id", saga.correlationId())}">@template.ui.icon(name = "message") Its messages</a>`)
     @if(saga.status() == SagaStatus.STUCK)
       @template.ui.notice(tone = Tone.ERROR, content = @`
-        <p><strong>Stuck@if(!saga.current().isEmpty()) at ${SagaWords.current(saga)}@endif.</strong> It waits for a person, or for a late reply.</p>
-        <p>${saga.reason()}</p>
+        <p><strong>Stuck@if(!saga.current().isEmpty()) ${saga.current().getFirst().undoes() ? "while" : "at"} ${SagaWords.current(saga)}@endif.</strong> It waits for a person, or for a late reply.</p>
+        @if(saga.reason() != null)<p>Reason: ${saga.reason()}</p>@endif
       `)
     @elseif(saga.reason() != null)
       @template.ui.notice(tone = saga.status().hasEnded() ? Tone.NEUTRAL : Tone.WARNING, content = @`<strong>${saga.status().hasEnded() ? "It did not complete:" : "It cannot complete:"}</strong> ${saga.reason()}`)
@@ -39,8 +39,8 @@
       @template.sagas.requests(view = view, model = model)
       <div class="saga-parts">
         <div class="stack">
-          @template.ui.card(title = "Steps", id = "steps", hint = steps.isDefinitionKnown() ? "" : "Only those that it has reached: no service has recorded this version's definition.", content = @`
-            @if(steps.stages().isEmpty())<p class="muted">It has reached no step.</p>@else@template.sagas.diagram(diagram = StepDiagram.of(steps, view.now()))@endif
+          @template.ui.card(title = "Steps", id = "steps", hint = steps.isDefinitionKnown() ? diagram.place() : "Only those that it has reached: no service has recorded this version's definition.", content = @`
+            @if(steps.stages().isEmpty())<p class="muted">It has reached no step.</p>@else@template.sagas.diagram(diagram = diagram)@endif
           `)
         </div>
         <div class="stack">
@@ -52,12 +52,12 @@
           `)
           @template.ui.card(title = "Facts", id = "facts", content = @`
             <dl class="facts">
-              @template.ui.fact(label = "Definition", text = saga.name() + ", version " + saga.version() + ", in " + model.service())
+              @template.ui.fact(label = "Definition", text = saga.name() + ", version " + saga.version() + ", in the service " + model.service())
               @template.ui.fact(label = "Id", text = saga.id().toString(), mono = true)
               @template.ui.fact(label = "Correlation id", text = saga.correlationId(), mono = true)
               @template.ui.fact(label = "Began", content = @`@template.ui.time(view = view, at = saga.begun(), exact = true)`)
               @template.ui.fact(label = saga.status().hasEnded() ? "Took" : "Active for", text = SagaWords.length(saga.took(view.now())))
-              @if(saga.due() != null && !saga.status().hasEnded())@template.ui.fact(label = "Next check", content = @`@template.ui.time(view = view, at = saga.due())`)@endif
+              @if(saga.due() != null && !saga.status().hasEnded())@template.ui.fact(label = "Due", content = @`@template.ui.time(view = view, at = saga.due())`)@endif
               @template.ui.fact(label = "Requests", content = @`<a href="${view.link("activity", "service", model.service(), "about", saga.id())}">Who asked for what</a>`)
             </dl>
           `)

@@ -29,6 +29,11 @@ public final class StoryWords {
         return event.isReplay() ? "got a replay, and " + verb : verb;
     }
 
+    /** A reply goes straight to a queue, so its exchange before the colon is empty. */
+    public static String place(String place) {
+        return place.startsWith(":") ? place.substring(1) : place;
+    }
+
     public static Tone tone(Happening event) {
         return switch (event.entry().event()) {
             case PUBLISHED -> Tone.INFO;

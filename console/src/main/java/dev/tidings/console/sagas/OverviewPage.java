@@ -35,6 +35,10 @@ public record OverviewPage(Answers<SagaOverview> answers) {
         return names().stream().anyMatch(each -> each.counts().hasMoreActive());
     }
 
+    public boolean hasMoreNames() {
+        return answers.values().stream().anyMatch(each -> each.counts().names().size() == SagaCounts.MOST_NAMES);
+    }
+
     public boolean hasOlder() {
         return names().stream().anyMatch(Counted::hasOlder);
     }

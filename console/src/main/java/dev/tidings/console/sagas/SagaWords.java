@@ -4,6 +4,7 @@ import dev.tidings.console.web.Formats;
 import dev.tidings.console.web.Tone;
 import dev.tidings.operations.saga.SagaSummary;
 import dev.tidings.operations.text.Ages;
+import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
 import java.time.Duration;
 import java.util.Locale;
@@ -33,6 +34,16 @@ public final class SagaWords {
         return saga.current().stream()
                 .map(step -> (step.undoes() ? "undoing " : "") + step.name())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Names the object, too: "Cancel" alone reads as the way out of a dialog. */
+    public static String button(SagaRequest request) {
+        return switch (request) {
+            case RESUME -> "Resume saga";
+            case RETRY -> "Retry step";
+            case SKIP -> "Skip step";
+            case CANCEL -> "Cancel saga";
+        };
     }
 
     public static String capital(String word) {

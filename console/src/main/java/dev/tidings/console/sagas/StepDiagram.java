@@ -24,13 +24,16 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
 
     private static final int ROW = 46;
     private static final int CAPTION = 22;
-    private static final int LONGEST_NAME = 26;
+    private static final int LONGEST_NAME = 28;
 
     /** A step, with the centre of its sign. */
     public record Node(Step step, int x, int y, String detail) {
 
+        /** Leaves out the middle of a long name, because names often differ at their ends. */
         public String label() {
-            return SagaWords.cut(step.name(), LONGEST_NAME);
+            var name = step.name();
+            if (name.length() <= LONGEST_NAME) return name;
+            return SagaWords.cut(name, LONGEST_NAME - 12) + name.substring(name.length() - 12);
         }
 
         public String kind() {
@@ -126,6 +129,13 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
             case SKIPPED -> "skipped: its condition was false";
             case NOT_REACHED -> "not reached";
         };
+    }
+
+    /** Returns how far the saga is, such as {@code At step 17 of 30}. */
+    public String place() {
+        for (int i = 0; i < nodes.size(); i++)
+            if (nodes.get(i).isCurrent()) return "At step " + (i + 1) + " of " + nodes.size();
+        return Formats.plural(nodes.size(), "step");
     }
 
     /** Returns the diagram in words, for a screen reader. */

@@ -100,7 +100,7 @@ class SagaPagesTest {
                         "mail: not reached",
                         "invoice: not reached");
         assertThat(page.select(".saga-caption").text()).isEqualTo("At the same time");
-        assertThat(page.select("#requests [data-opens]").eachText()).containsExactly("Resume", "Skip");
+        assertThat(page.select("#requests [data-opens]").eachText()).containsExactly("Resume saga", "Skip step");
         assertThat(page.expectFirst("#offer-skip > p").text()).contains("Counts “money” as undone");
 
         assertThat(operator.submit(page.expectFirst("#skip-form"), "why", "refunded by hand")

@@ -20,8 +20,10 @@ public record SagaCounts(List<OfName> names, boolean hasOlder) {
     /** Each count stops here. */
     public static final int BOUND = 10_000;
 
+    public static final int MOST_NAMES = 200;
+
     /** The names of all sagas, as the column {@code value}. */
-    public static final String NAMES = ByIndex.distinct("saga", "name", 200);
+    public static final String NAMES = ByIndex.distinct("saga", "name", MOST_NAMES);
 
     /** The conditions repeat those of the partial indexes. Ids rise, so the first of a version is its oldest saga. */
     private static final String COUNTS = """
