@@ -10,7 +10,7 @@ import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The lists of several services as one answer of the API. */
-final class ApiLists {
+public final class ApiLists {
 
     private static final int USUAL = 50;
     private static final int LONGEST = 1_000;
@@ -28,7 +28,7 @@ final class ApiLists {
      * Joins the lists, and names the service in each row. Counts are summed, and {@code complete} holds only if it does
      * for all. Without a chosen service, {@code next} moves to {@code nextByService}.
      */
-    static <T> Response joined(Call call, String list, Answers<T> answers, Function<T, ObjectNode> json) {
+    public static <T> Response joined(Call call, String list, Answers<T> answers, Function<T, ObjectNode> json) {
         var all = Json.object();
         var rows = all.putArray(list);
         for (var answer : answers.answers()) {
