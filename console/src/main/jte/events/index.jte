@@ -10,7 +10,7 @@
     @template.ui.outages(outages = model.answers().outages())
     @for(var each : model.answers().answers())@template.events.holdUp(service = each.service().name(), open = each.value().report().holdUp())@endfor
     @if(!projections.isEmpty())
-      @template.ui.card(title = "Projections", id = "projections", hint = "The lag is the age of the next event. Positions count events of all types, and have gaps.", content = @`
+      @template.ui.card(title = "Projections", id = "projections", hint = "The lag is the age of the oldest event that waits for the projection. Positions count events of all types, and have gaps.", content = @`
         @template.events.projections(label = "Projections", rows = projections)
       `)
     @elseif(isWhole && stores.isEmpty())

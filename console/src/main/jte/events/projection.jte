@@ -12,10 +12,10 @@
       badges = @`@template.ui.badge(tone = condition.tone(), text = condition.word())`)
     @template.events.holdUp(service = model.service(), open = model.report().holdUp())
     @if(projection.isStopped())
-      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>No instance runs this projection.</strong> Events and retries wait until ${model.service()} starts it. If it is gone for good, the command <code>events retire</code> removes it.`)
+      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>No instance runs this projection, or its handler hangs.</strong> Events and retries wait. Start the service ${model.service()}, or see its log. If the projection is gone for good, the command <code>events retire</code> removes it.`)
     @endif
     <div class="stats">
-      @template.ui.stat(label = "Lag", value = status.age().isZero() ? "none" : Formats.age(status.age()), tone = projection.isBehind() && status.isLive() ? Tone.WARNING : Tone.NEUTRAL, hint = "age of the next event")
+      @template.ui.stat(label = "Lag", value = projection.lag().isZero() ? "none" : Formats.age(projection.lag()), tone = projection.isBehind() && status.isLive() ? Tone.WARNING : Tone.NEUTRAL, hint = "age of its oldest waiting event")
       @template.ui.stat(label = "Positions behind", value = Formats.number(status.behind()), hint = "of all types, with gaps")
       @template.ui.stat(label = "Parked streams", value = Formats.count(projection.parked(), ProjectionReport.BOUND), tone = projection.parked() > 0 ? Tone.ERROR : Tone.NEUTRAL, hint = "not part of the lag")
       @template.ui.stat(label = "Runners", value = Formats.number(projection.runners().size()), tone = projection.isStopped() ? Tone.WARNING : Tone.NEUTRAL, hint = "for " + Formats.plural(status.shards().size(), "shard"))
@@ -55,7 +55,7 @@
       `)
     @endif
     @template.ui.card(title = "Shards", id = "shards", hint = "Each handles a part of the streams. The newest event has position " + Formats.number(status.newest()) + ".", content = @`
-      @template.ui.table(label = "Shards", head = @`<th>Shard</th><th>Runner</th><th class="number">Position</th><th class="number">Positions behind</th><th class="number">Lag</th>`, content = @`
+      @template.ui.table(label = "Shards", head = @`<th>Shard</th><th>Runner</th><th class="number">Position</th><th class="number">Positions behind</th><th class="number">Age of next</th>`, content = @`
         @for(var shard : status.shards())
           <tr>
             <th scope="row">${shard.number() + 1} of ${status.shards().size()}</th>

@@ -12,7 +12,7 @@
     <tr>
       <th scope="row"><a href="${address}">${status.name()}</a><span class="sub">${status.isLive() ? "live" : "not live"} · service ${row.service()}</span></th>
       <td>@template.ui.badge(tone = condition.tone(), text = condition.word())</td>
-      <td class="number">@if(status.age().isZero())<span class="muted">none</span>@else${Formats.age(status.age())}@endif</td>
+      <td class="number">@if(projection.lag().isZero())<span class="muted">none</span>@else${Formats.age(projection.lag())}@endif</td>
       <td class="number">${Formats.number(status.behind())}</td>
       <td class="number">${status.shards().size()}</td>
       <td class="number">${projection.runners().size()}</td>

@@ -6,7 +6,7 @@ import dev.tidings.operations.event.ProjectionReport.Projection;
 /** The one word that describes a projection. The most urgent comes first. */
 public enum Condition {
     PARKED("has parked streams", Tone.ERROR),
-    STOPPED("not running", Tone.WARNING),
+    STOPPED("stopped or hanging", Tone.WARNING),
     BEHIND("behind", Tone.WARNING),
     SWITCHING("halted for a switch", Tone.INFO),
     CATCHING_UP("catching up", Tone.INFO),

@@ -1,11 +1,11 @@
 package dev.tidings.console.events;
 
+import dev.tidings.console.failed.ApiLists;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Json;
 import dev.tidings.console.web.Response;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Routes;
-import dev.tidings.console.web.ServiceLists;
 import dev.tidings.operations.event.EventJson;
 import dev.tidings.operations.event.ProjectionReport;
 import dev.tidings.operations.event.Streams;
@@ -29,13 +29,12 @@ final class EventApi {
                         "events/projections",
                         Role.VIEWER,
                         "Lists projections with their progress, and the first ten streams that each has parked.",
-                        call -> ServiceLists.joined(
-                                call, "projections", call.ask(ProjectionReport::of), EventJson::report))
+                        call -> ApiLists.joined(call, "projections", call.ask(ProjectionReport::of), EventJson::report))
                 .query("service", "Only this service.")
                 .returns("""
                     {"projections": [{"service": "orders", "name": "order-list.v2", "isLive": true, "newest": 812,
                                       "shards": [{"number": 0, "position": 809, "age": "PT0.04S", "owner": "a1"}],
-                                      "parked": [%s], "family": "order-list", "parkedCount": 1, "runners": ["a1"],
+                                      "parked": [%s], "family": "order-list", "lag": "PT0S", "parkedCount": 1, "runners": ["a1"],
                                       "openAppend": {"process": 4242, "application": "psql", "age": "PT12S"}}],
                      "outages": []}""".formatted(PARKED));
         routes.apiGet("events/parked", Role.VIEWER, "Lists the streams that a projection has parked.", EventApi::parked)
@@ -88,7 +87,7 @@ final class EventApi {
 
     private static Response streams(Call call) {
         var query = EventRoutes.streamsQuery(call, EventRoutes.PAGE);
-        return ServiceLists.joined(call, "streams", call.ask(service -> Streams.of(service, query)), EventJson::page);
+        return ApiLists.joined(call, "streams", call.ask(service -> Streams.of(service, query)), EventJson::page);
     }
 
     private static Response events(Call call) {

@@ -2,11 +2,11 @@ package dev.tidings.console.sagas;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.tidings.console.failed.ApiLists;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Response;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Routes;
-import dev.tidings.console.web.ServiceLists;
 import dev.tidings.operations.saga.SagaCounts;
 import dev.tidings.operations.saga.SagaGroup;
 import dev.tidings.operations.saga.SagaJson;
@@ -50,7 +50,7 @@ final class SagaApi {
                         "sagas/counts",
                         Role.VIEWER,
                         "Counts sagas by name and status, up to 10,000. Ended sagas count among the newest 10,000.",
-                        call -> ServiceLists.joined(call, "counts", call.ask(SagaCounts::of), SagaJson::counts))
+                        call -> ApiLists.joined(call, "counts", call.ask(SagaCounts::of), SagaJson::counts))
                 .query("service", "Only this service.")
                 .returns("""
                     {"counts": [{"service": "orders", "name": "order", "stuck": 1, "failing": 0, "running": 12,
@@ -84,7 +84,7 @@ final class SagaApi {
 
     private static Response list(Call call) {
         var query = SagaRoutes.query(call, requireNonNullElse(call.choice("status", SagaGroup.class), SagaGroup.ALL));
-        return ServiceLists.joined(call, "sagas", call.ask(service -> SagaList.of(service, query)), SagaJson::page);
+        return ApiLists.joined(call, "sagas", call.ask(service -> SagaList.of(service, query)), SagaJson::page);
     }
 
     private static String summary(SagaRequest request) {

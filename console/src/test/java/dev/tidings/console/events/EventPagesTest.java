@@ -117,6 +117,23 @@ class EventPagesTest {
     }
 
     @Test
+    void events_of_other_types_count_as_positions_but_not_as_lag(TestConsole console) {
+        console.database().execute(REGISTER + ", orders.event_projection_define('totals', '{order.paid}')");
+        console.database().execute(append("order", "'1'", 500, "'{}'"));
+        var viewer = console.viewer();
+
+        assertThat(viewer.page(PROJECTION).select(".stat").eachText().subList(0, 2))
+                .satisfiesExactly(
+                        lag -> assertThat(lag).startsWith("Lag none"),
+                        positions -> assertThat(positions).startsWith("Positions behind 50"));
+
+        console.database()
+                .execute(
+                        "update orders.event set type = 'order.paid', time = now() - interval '1 hour' where version = 500");
+        assertThat(viewer.page(PROJECTION).expectFirst(".stat").text()).startsWith("Lag 1 h");
+    }
+
+    @Test
     void streams_come_in_pages_by_type_and_by_the_beginning_of_their_id(TestConsole console) {
         console.database().execute(append("order", "'o-' || i", 130, "'{}'"));
         console.database().execute(append("cart", "'o-' || i", 25, "'{}'"));

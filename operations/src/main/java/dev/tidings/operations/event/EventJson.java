@@ -63,7 +63,7 @@ public final class EventJson {
         var array = root.putArray("projections");
         for (var each : report.projections()) {
             ObjectNode node = JSON.valueToTree(each.status());
-            node.put("family", each.family()).put("parkedCount", each.parked());
+            node.put("family", each.family()).put("lag", each.lag().toString()).put("parkedCount", each.parked());
             each.runners().forEach(node.putArray("runners")::add);
             if (report.holdUp() != null) node.set("openAppend", JSON.valueToTree(report.holdUp()));
             array.add(node);

@@ -28,8 +28,9 @@ public record ProjectionReport(
 
     private static final int FIRST_PARKED = 10;
 
+    /** The lag comes from the function that the doctor and the metrics use, so that all agree. */
     private static final String PROJECTIONS = """
-        select p.name, p.family, p.is_live, p.is_halted, (select max(e.position) from {schema}.event e) as newest,
+        select p.name, p.family, p.is_live, p.is_halted, (select max(e.position) from {schema}.event e) as newest, b.waited,
                array(select o.owner from {schema}.event_projector o
                       where o.projection = p.name and o.expires_at > clock_timestamp() order by o.owner) as runners,
                coalesce((select d.types from {schema}.event_definition d
@@ -38,6 +39,7 @@ public record ProjectionReport(
           from (select name, min(family) as family, bool_or(is_live) as is_live,
                        coalesce(bool_or(halts_until > clock_timestamp()), false) as is_halted
                   from {schema}.event_projection where not is_retired group by name) p
+          left join {schema}.event_backlogs(1000) b on b.name = p.name
          order by p.family, p.name""";
 
     private static final String SHARDS = """
@@ -58,6 +60,7 @@ public record ProjectionReport(
      * @param runners the instances that run it
      * @param types the types of the events that it handles
      * @param parked the number of parked streams, up to {@link #BOUND}
+     * @param lag the age of the oldest event that it has yet to handle. Unless it is live, an event of any type counts
      */
     public record Projection(
             ProjectionStatus status,
@@ -65,20 +68,21 @@ public record ProjectionReport(
             boolean isHalted,
             List<String> runners,
             List<String> types,
-            long parked) {
+            long parked,
+            Duration lag) {
 
         public String name() {
             return status.name();
         }
 
-        /** Returns whether no instance runs it. A batch that takes long outlasts the leases, but keeps its lock. */
+        /** Returns whether all leases have expired: no instance runs it, or its handler hangs. */
         public boolean isStopped() {
             return runners.isEmpty() && status.shards().stream().allMatch(shard -> shard.owner() == null);
         }
 
         /** Returns whether an event has waited for it unusually long. */
         public boolean isBehind() {
-            return status.age().compareTo(LONG) > 0;
+            return lag.compareTo(LONG) > 0;
         }
     }
 
@@ -123,7 +127,8 @@ public record ProjectionReport(
                 each.isHalted(),
                 each.runners(),
                 each.types(),
-                each.parked());
+                each.parked(),
+                each.lag());
     }
 
     private static Projection projection(ResultSet row, List<ShardOf> shards) throws SQLException {
@@ -132,13 +137,15 @@ public record ProjectionReport(
                 .filter(each -> each.projection().equals(name))
                 .map(ShardOf::shard)
                 .toList();
+        var status = new ProjectionStatus(name, row.getBoolean("is_live"), row.getLong("newest"), own, List.of());
         return new Projection(
-                new ProjectionStatus(name, row.getBoolean("is_live"), row.getLong("newest"), own, List.of()),
+                status,
                 row.getString("family"),
                 row.getBoolean("is_halted"),
                 List.of((String[]) row.getArray("runners").getArray()),
                 List.of((String[]) row.getArray("types").getArray()),
-                row.getLong("parked"));
+                row.getLong("parked"),
+                status.isLive() ? Duration.ofMillis(Math.max(0, row.getLong("waited"))) : status.age());
     }
 
     private static ShardOf shard(ResultSet row) throws SQLException {

@@ -61,7 +61,8 @@ public record SagaList(List<SagaSummary> sagas, @Nullable UUID next, boolean has
         select s.* from {names} n
          cross join lateral (select id, name, status from {schema}.saga where failures >= 3 and name = n.value limit {bound}) s
          where s.id > p.after and (p.name is null or n.value = p.name)
-         order by s.id limit p.rows""".replace("{names}", ByIndex.distinct("saga", "name", SagaCounts.MOST_NAMES))
+         order by s.id limit p.rows""".replace(
+                    "{names}", ByIndex.distinct("saga", "name", SagaCounts.MOST_NAMES))
             .replace("{bound}", String.valueOf(SagaCounts.BOUND));
 
     private static final String ANY =
