@@ -31,9 +31,9 @@
               @if(cause.exception() != null) @template.ui.badge(tone = Tone.NEUTRAL, text = cause.reason())@endif
               <span class="sub clamp">${cause.sample()}</span>
             </th>
-            <td class="wrap">${Words.type(cause.type())}<span class="sub">${row.service().name()} · ${cause.queue()}</span></td>
+            <td class="wrap">${Words.type(cause.type())}<span class="sub">${row.service().name()} · @template.failed.dotted(text = cause.queue())</span></td>
             <td class="number failed-count">${Words.count(cause.count(), cause.isExact())}</td>
-            <td class="nowrap">@template.ui.time(view = view, at = cause.newest())@if(cause.count() > 1)<span class="sub">first @template.ui.time(view = view, at = cause.oldest())</span>@endif</td>
+            <td class="nowrap">@template.ui.time(view = view, at = cause.newest())@if(cause.count() > 1)<span class="sub">oldest @template.ui.time(view = view, at = cause.oldest())</span>@endif</td>
             @if(view.mayOperate())
               <td class="end"><div class="actions">
                 @if(row.isSelectable())

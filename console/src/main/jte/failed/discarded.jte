@@ -20,7 +20,7 @@
               <th scope="row"><a href="failed/${name}/${letter.id()}"><span class="failed-number">${letter.id()}</span> ${Words.type(letter.message().type())}</a><span class="sub">${letter.message().subject()}</span></th>
               <td class="wrap"><span class="clamp">${letter.discarded().reason()}</span></td>
               <td class="wrap">${Words.cause(letter.failure().reason(), letter.failure().exception())}<span class="sub clamp">${letter.failure().detail()}</span></td>
-              <td class="wrap">${letter.message().queue()}</td>
+              <td class="wrap">@template.failed.dotted(text = letter.message().queue())</td>
               <td class="nowrap">@template.ui.time(view = view, at = letter.discarded().at())</td>
             </tr>
           @endfor

@@ -62,10 +62,10 @@
     </div>
     @template.ui.card(id = "facts", title = "Message", content = @`
       <dl class="facts">
-        @template.ui.fact(label = "Queue", content = @`<a href="${view.link("failed", "service", model.service(), "queue", message.queue())}">${message.queue()}</a>`)
+        @template.ui.fact(label = "Queue", content = @`<a href="${view.link("failed", "service", model.service(), "queue", message.queue())}">@template.failed.dotted(text = message.queue())</a>`)
         @template.ui.fact(label = "Subject", text = message.subject())
         @template.ui.fact(label = "Reason", text = failure.reason())
-        @template.ui.fact(label = "Exception", text = failure.exception())
+        @template.ui.fact(label = "Exception", content = failure.exception() == null ? null : @`@template.failed.dotted(text = failure.exception())`)
         @template.ui.fact(label = "Attempts", text = letter.attempts() + (letter.replays() == 0 ? "" : ", after " + Formats.plural(letter.replays(), "replay")))
         @template.ui.fact(label = "First failure", content = @`@template.ui.time(view = view, at = failure.first())`)
         @template.ui.fact(label = "Last failure", content = @`@template.ui.time(view = view, at = failure.last())`)

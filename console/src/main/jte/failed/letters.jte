@@ -21,8 +21,8 @@
             @if(mayChoose)<input type="checkbox" name="id" value="${letter.id()}" form="${form}" aria-label="Choose dead letter ${letter.id()}">@endif
             <div><a href="failed/${name}/${letter.id()}"><span class="failed-number">${letter.id()}</span> ${Words.type(message.type())}</a><span class="sub">${message.subject()}</span></div>
           </div></th>
-          <td class="wrap failed-cause">${Words.cause(letter.failure().reason(), letter.failure().exception())}<span class="sub clamp">${letter.failure().detail()}</span></td>
-          <td class="wrap">${message.queue()}@if(letter.blocks())<span class="sub">holds up its subject</span>@endif</td>
+          <td class="wrap failed-cause">${Words.cause(letter.failure().reason(), letter.failure().exception())}<span class="sub clamp failed-line">${letter.failure().detail()}</span></td>
+          <td class="wrap">@template.failed.dotted(text = message.queue())@if(letter.blocks())<span class="sub">holds up its subject</span>@endif</td>
           <td class="number">${letter.attempts()}@if(letter.replays() > 0)<span class="sub">${Formats.plural(letter.replays(), "replay")}</span>@endif</td>
           <td class="nowrap">@template.ui.time(view = view, at = letter.failure().last())</td>
         </tr>
@@ -32,9 +32,9 @@
   @if(mayChoose)
     <form class="failed-chosen" id="${form}" method="get" action="activity/new">
       @template.ui.hidden(name = "service", value = name)
-      <span>Chosen letters</span>
-      <button class="button small primary" name="verb" value="replay">Replay chosen</button>
-      <button class="button small danger" name="verb" value="discard">Discard chosen</button>
+      <span>Chosen</span>
+      <button class="button small primary" name="verb" value="replay" aria-label="Replay the chosen letters">Replay</button>
+      <button class="button small danger" name="verb" value="discard" aria-label="Discard the chosen letters">Discard</button>
     </form>
   @endif
   @template.failed.older(view = view, service = name, letters = letters)

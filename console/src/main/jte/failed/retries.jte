@@ -43,11 +43,12 @@
             <tr>
               <th scope="row">@template.failed.named(number = waiting.id(), message = waiting.message())<span class="sub">${waiting.message().subject()}</span></th>
               <td class="wrap">@if(failure != null)${Words.cause(failure.reason(), failure.exception())}<span class="sub clamp">${failure.detail()}</span>@endif</td>
-              <td class="wrap">${waiting.message().queue()}</td>
+              <td class="wrap">@template.failed.dotted(text = waiting.message().queue())</td>
               <td class="number">${waiting.attempts()}</td>
               <td class="nowrap">
                 @if(waiting.state() == State.BEHIND)
                   @template.ui.badge(tone = Tone.NEUTRAL, text = "behind another")
+                  <a class="sub" href="${view.link("message", "id", waiting.message().subject())}">See its subject</a>
                 @elseif(waiting.state() == State.UNDER_WAY)
                   @template.ui.badge(tone = Tone.INFO, text = "under way")
                 @else

@@ -9,20 +9,22 @@
 !{var service = view.query("service");}
 !{var queue = view.query("queue");}
 @template.ui.head(title = "Failed messages", lead = lead)
-@template.ui.tabs(label = "Kinds of messages", content = @`
-  @template.ui.tab(href = view.link("failed", "service", service, "queue", queue), text = "Dead letters", current = current.equals("failed"))
-  @template.ui.tab(href = view.link("failed/retries", "service", service, "queue", queue), text = "Retries", current = current.equals("failed/retries"))
-  @template.ui.tab(href = view.link("failed/scheduled", "service", service), text = "Scheduled", current = current.equals("failed/scheduled"))
-  @template.ui.tab(href = view.link("failed/outbox", "service", service), text = "Outbox", current = current.equals("failed/outbox"))
-  @template.ui.tab(href = view.link("failed/discarded", "service", service, "queue", queue), text = "Discarded", current = current.equals("failed/discarded"))
-`)
-!{boolean isActive = !service.isEmpty() || fields.stream().anyMatch(name -> !view.query(name).isEmpty());}
-@if(!fields.isEmpty() || view.services().size() > 1)
-  @template.ui.filter(action = current, active = isActive, content = @`
-    @template.ui.select(name = "service", label = "Service", value = service, options = view.services())
-    @for(var name : fields)
-      @template.ui.field(name = name, label = Character.toUpperCase(name.charAt(0)) + name.substring(1), value = view.query(name))
-    @endfor
+<div class="stack failed-top">
+  @template.ui.tabs(label = "Kinds of messages", content = @`
+    @template.ui.tab(href = view.link("failed", "service", service, "queue", queue), text = "Dead letters", current = current.equals("failed"))
+    @template.ui.tab(href = view.link("failed/retries", "service", service, "queue", queue), text = "Retries", current = current.equals("failed/retries"))
+    @template.ui.tab(href = view.link("failed/scheduled", "service", service), text = "Scheduled", current = current.equals("failed/scheduled"))
+    @template.ui.tab(href = view.link("failed/outbox", "service", service), text = "Outbox", current = current.equals("failed/outbox"))
+    @template.ui.tab(href = view.link("failed/discarded", "service", service, "queue", queue), text = "Discarded", current = current.equals("failed/discarded"))
   `)
-@endif
+  !{boolean isActive = !service.isEmpty() || fields.stream().anyMatch(name -> !view.query(name).isEmpty());}
+  @if(!fields.isEmpty() || view.services().size() > 1)
+    @template.ui.filter(action = current, active = isActive, content = @`
+      @template.ui.select(name = "service", label = "Service", value = service, options = view.services())
+      @for(var name : fields)
+        @template.ui.field(name = name, label = Character.toUpperCase(name.charAt(0)) + name.substring(1), value = view.query(name))
+      @endfor
+    `)
+  @endif
+</div>
 @template.ui.outages(outages = outages)

@@ -22,7 +22,8 @@ final class Lists {
 
     /** Returns the number of rows that a page shows of a service. */
     static int rows(Call call) {
-        return call.optional("service") != null || call.services().names().size() < 2
+        return call.optional("service") != null
+                        || call.services().all().answers().size() < 2
                 ? OF_ONE_SERVICE
                 : OF_EACH_SERVICE;
     }

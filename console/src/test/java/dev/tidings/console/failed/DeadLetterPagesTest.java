@@ -8,6 +8,7 @@ import dev.tidings.operations.failed.UnhandledJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,6 +53,7 @@ class DeadLetterPagesTest {
     }
 
     @Test
+    @Tag("faults")
     void a_flood_hides_no_new_old_or_quiet_cause_and_the_page_says_what_it_read(TestConsole console) {
         new FailedRows(console)
                 .dead(2, "mails", "Old")

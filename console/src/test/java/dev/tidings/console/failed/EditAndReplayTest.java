@@ -24,7 +24,7 @@ class EditAndReplayTest {
     record MailRequested(String address) {}
 
     @Test
-    void of_two_concurrent_editors_one_gets_409_and_keeps_his_text(TestConsole console) throws Exception {
+    void of_two_concurrent_editors_one_gets_409_and_keeps_the_text(TestConsole console) throws Exception {
         var rows = new FailedRows(console).dead("{\"a\":1}");
         var operator = console.operator();
         var form = operator.page(EDIT).expectFirst("#edit-form");

@@ -8,6 +8,7 @@ import dev.tidings.operations.failed.RetryActions;
 import dev.tidings.operations.failed.UnhandledJson;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.json.JsonMapper;
@@ -60,6 +61,7 @@ class WaitingPagesTest {
     }
 
     @Test
+    @Tag("faults")
     void very_many_retries_are_listed_in_part_and_changed_in_steps(TestConsole console) throws SQLException {
         var rows = new FailedRows(console).retries(10_001, "mails").retries(1, "quiet");
         var operator = console.operator();

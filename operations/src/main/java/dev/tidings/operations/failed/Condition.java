@@ -1,6 +1,5 @@
 package dev.tidings.operations.failed;
 
-
 import dev.tidings.deadletter.UnhandledFilter;
 import java.time.Duration;
 import java.util.ArrayList;

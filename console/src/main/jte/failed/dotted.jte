@@ -1,0 +1,2 @@
+@param String text
+@for(var part : text.split("(?<=[.])"))${part}<wbr>@endfor
