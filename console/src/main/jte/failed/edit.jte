@@ -13,7 +13,7 @@
       @else
         Dead letter ${model.number()} was replayed while you edited it, and has failed again. Compare its body with your text before you replay it.
       @endif
-      <a href="${view.link("activity", "service", model.service(), "about", "number " + model.number() + ",")}">See who did what</a>.
+      <a href="${view.link("activity", "service", model.service(), "about", "number " + model.number())}">See who did what</a>.
     `)</div>
   @elseif(model.refusal() != null)
     <div role="alert">@template.ui.notice(tone = Tone.ERROR, content = @`<strong>Nothing was changed.</strong> ${model.refusal()}`)</div>

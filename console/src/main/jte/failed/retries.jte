@@ -48,7 +48,7 @@
               <td class="nowrap">
                 @if(waiting.state() == State.BEHIND)
                   @template.ui.badge(tone = Tone.NEUTRAL, text = "behind another")
-                  <a class="sub" href="${view.link("message", "id", waiting.message().subject())}">See its subject</a>
+                  <span class="sub"><a href="${view.link("message", "id", waiting.message().subject())}">See its subject</a></span>
                 @elseif(waiting.state() == State.UNDER_WAY)
                   @template.ui.badge(tone = Tone.INFO, text = "under way")
                 @else

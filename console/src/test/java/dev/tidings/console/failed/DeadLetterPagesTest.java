@@ -35,7 +35,12 @@ class DeadLetterPagesTest {
         var chosen = operator.submit(first.expectFirst("#chosen-orders"), "verb", "discard", "id", 58, "id", 60);
         assertThat(chosen.ok().html().select("main").text()).contains("numbers 58 60");
         var all = operator.click(causes.get(1).expectFirst("a:contains(Replay all)"));
-        assertThat(operator.submit(all.expectFirst("#count-form")).ok().html().select("main").text()).contains("60 dead letters");
+        assertThat(operator.submit(all.expectFirst("#count-form"))
+                        .ok()
+                        .html()
+                        .select("main")
+                        .text())
+                .contains("60 dead letters");
         var second = operator.click(first.expectFirst("a[rel=next]"));
         assertThat(first.select("main [name=id]")).hasSize(50);
         assertThat(second.select("main [name=id]").eachAttr("value"))
