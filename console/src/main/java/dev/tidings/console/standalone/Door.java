@@ -126,7 +126,7 @@ final class Door {
     private @Nullable User session(@Nullable String cookies) {
         if (cookies == null) return null;
         for (var pair : cookies.split(";", -1)) {
-            var both = pair.strip().split("=", 2);
+            var both = pair.strip().replace("\"", "").split("=", 2); // the JDK's client quotes the value
             var user = both.length == 2 && both[0].equals(cookie) ? logins.user(both[1]) : null;
             if (user != null) return user;
         }
