@@ -33,6 +33,10 @@ public record Reply(HttpResponse<byte[]> response) {
         return new String(bytes(), UTF_8);
     }
 
+    public boolean isPage() {
+        return header("Content-Type").startsWith("text/html");
+    }
+
     public Document html() {
         return Jsoup.parse(text(), address().toString());
     }
@@ -49,9 +53,7 @@ public record Reply(HttpResponse<byte[]> response) {
     /** Fails unless the status is 2xx. */
     public Reply ok() {
         if (status() / 100 == 2) return this;
-        var said = header("Content-Type").startsWith("text/html")
-                ? html().select("main").text()
-                : text();
+        var said = isPage() ? html().select("main").text() : text();
         throw new AssertionError(address() + " answered " + status() + ": " + said);
     }
 }
