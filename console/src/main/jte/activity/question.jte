@@ -29,7 +29,7 @@
           <li><strong>They never take effect, and you cannot undo this.</strong> They belong to @template.activity.queues(job = job).</li>
           <li>Messages that wait behind them are handled next.</li>
         @endif
-        <li>Only these messages, as counted @template.ui.time(view = view, at = job.asOf()). Later dead letters stay.</li>
+        <li>The job covers only the messages that were counted ${Formats.relative(job.asOf(), view.now())}. Later ones stay.</li>
       </ul>
       @if(view.mayOperate())
         @template.ui.form(view = view, action = address + "/start", id = "start-form", content = @`

@@ -36,7 +36,7 @@ class AuditedDeadLettersTest {
                                 System.getProperty("user.name") + " (command line)"))
                 .containsExactly(
                         "dlq replay|number 1, with an edited body|1|0",
-                        "dlq discard|numbers 2 3|2|2000",
+                        "dlq discard|numbers 2, 3|2|2000",
                         "dlq replay|queue mails.queue|2|0");
         assertThat(rows.count("discard_reason = '" + because + "'")).isEqualTo(2);
         assertThat(nothingLeft.out()).isEqualTo("Replayed: 0." + System.lineSeparator());

@@ -30,7 +30,9 @@ public final class AttendedJob {
         runSteps(service, id);
         jobs.begin(id, who, why, pace);
         runSteps(service, id);
-        return Jobs.require(service, id);
+        return JobRows.attended(service, id).stream()
+                .findFirst()
+                .orElseThrow(() -> new SQLException("job " + id + " was deleted while it ran", "P0002"));
     }
 
     private static void runSteps(Service service, UUID id) throws SQLException, InterruptedException {

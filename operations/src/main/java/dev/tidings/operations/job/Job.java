@@ -108,6 +108,7 @@ public record Job(
         HANDLER_BUSY,
         NO_OUTCOME,
         INTERRUPTED,
+        NO_RUNNER,
         ERROR;
 
         /** Returns the code in the API, such as {@code failed-again}. */

@@ -32,10 +32,10 @@ final class JobRows {
     private static final Duration USUAL_WAIT = Duration.ofSeconds(5);
 
     private static final String SELECT = """
-        select j.*, u.queue as waits_in, u.attempts > 0 as has_begun,
-               exists (select from {schema}.subscription_pause p where p.queue = u.queue) as is_paused
+        select j.*, u.queue as waits_in, u.attempts > 0 as has_begun, {paused} as is_paused
           from (select id, verb, state, about, queues, who, why, per_second, stop_above, total, taken, changed, failed,
                        on_trial, waits_for, stop, error, as_of, started_at, moved_at, {interrupted} as is_interrupted,
+                       due_at < clock_timestamp() - interval '30 s' as is_overdue,
                        (extract(epoch from clock_timestamp() - moved_at) * 1000)::bigint as still_ms,
                        (changed - changed_before) / greatest(1, extract(epoch from
                            case state when 'RUNNING' then clock_timestamp() else moved_at end - run_at)) as rate
@@ -44,11 +44,21 @@ final class JobRows {
                                    where id = j.waits_for and ended = 0 limit 1) u on true
          order by j.started_at desc, j.id desc""".replace("{interrupted}", IS_INTERRUPTED);
 
+    private static final String IS_PAUSED =
+            "exists (select from {schema}.subscription_pause p where p.queue = u.queue)";
+
     private JobRows() {}
+
+    /** Reads a job that waits for no handler. So a command needs no right on the table of pauses. */
+    static List<Job> attended(Service service, UUID id) throws SQLException {
+        var sql = SELECT.replace("{paused}", "false").replace("{rest}", "where id = ?");
+        return service.query(sql, row -> read(service, row), id);
+    }
 
     /** @param rest the end of a query on {@code job}, from {@code where} on */
     static List<Job> select(Service service, String rest, @Nullable Object... arguments) throws SQLException {
-        return service.query(SELECT.replace("{rest}", rest), row -> read(service, row), arguments);
+        var sql = SELECT.replace("{paused}", IS_PAUSED).replace("{rest}", rest);
+        return service.query(sql, row -> read(service, row), arguments);
     }
 
     private static Job read(Service service, ResultSet row) throws SQLException {
@@ -90,14 +100,14 @@ final class JobRows {
             case INTERRUPTED ->
                 new Hold(
                         cause,
-                        "The command that ran this job has ended before it was done.",
+                        "The command that ran this job has ended early, or hangs.",
                         "Continue it here, or cancel it.");
             case ERROR ->
                 new Hold(
                         cause,
                         "The database refused a step again and again: " + row.getString("error"),
                         "Fix the cause, then continue.");
-            case NO_OUTCOME, UNCONSUMED, PAUSED, HANDLER_BUSY ->
+            case NO_OUTCOME, NO_RUNNER, UNCONSUMED, PAUSED, HANDLER_BUSY ->
                 new Hold(
                         cause,
                         "No handler finished a replayed message for an hour.",
@@ -106,6 +116,11 @@ final class JobRows {
     }
 
     private static @Nullable Hold delay(ResultSet row) throws SQLException {
+        if (row.getBoolean("is_overdue"))
+            return new Hold(
+                    Cause.NO_RUNNER,
+                    "No console runs this job.",
+                    "Start one whose role in the database may change the tables. If there is one, see its log.");
         if (row.getString("error") != null)
             return new Hold(
                     Cause.ERROR,

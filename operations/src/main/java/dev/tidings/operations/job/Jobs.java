@@ -31,7 +31,8 @@ public final class Jobs {
         update {schema}.job
            set state = 'RUNNING', who = ?, why = ?, per_second = ?, stop_above = ?, ids = null,
                on_trial = verb = 'REPLAY' and not attended,
-               started_at = clock_timestamp(), run_at = clock_timestamp(), moved_at = clock_timestamp()
+               started_at = clock_timestamp(), run_at = clock_timestamp(), moved_at = clock_timestamp(),
+               due_at = clock_timestamp()
          where id = ? and state = 'COUNTED' and total > 0 and moved_at > clock_timestamp() - interval '1 hour'""";
 
     private static final String LOCK = "select run, failed_before from {schema}.job where id = ? for no key update";

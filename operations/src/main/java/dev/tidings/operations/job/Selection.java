@@ -34,7 +34,7 @@ public final class Selection {
     }
 
     private static String ids(Set<Long> ids) {
-        var named = ids.stream().sorted().limit(NAMED_IDS).map(String::valueOf).collect(joining(" "));
+        var named = ids.stream().sorted().limit(NAMED_IDS).map(String::valueOf).collect(joining(", "));
         var more = ids.size() > NAMED_IDS ? " and " + (ids.size() - NAMED_IDS) + " more" : "";
         return (ids.size() == 1 ? "number " : "numbers ") + named + more;
     }

@@ -107,6 +107,15 @@ class JobsTest {
     }
 
     @Test
+    void a_job_says_when_nobody_runs_its_steps() throws SQLException {
+        own.dead(1);
+        started(Verb.DISCARD, FAST);
+        own.execute("update {schema}.job set due_at = now() - interval '1 min'");
+
+        assertThat(cause()).isEqualTo(Cause.NO_RUNNER);
+    }
+
+    @Test
     void a_replay_without_an_outcome_stops_after_an_hour() throws SQLException {
         own.dead(20);
         started(Verb.REPLAY, FAST);
