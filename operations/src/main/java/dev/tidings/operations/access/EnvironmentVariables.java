@@ -42,7 +42,8 @@ public record EnvironmentVariables(Map<String, String> variables) {
     public boolean namesAServer() {
         // The console reads further databases from names with a number.
         return variables.keySet().stream()
-                .anyMatch(name -> name.matches("TIDINGS_(BROKER_URI|DATABASE_(URL|USER|PASSWORD)(_\\d+)?)") && get(name) != null);
+                .anyMatch(name ->
+                        name.matches("TIDINGS_(BROKER_URI|DATABASE_(URL|USER|PASSWORD)(_\\d+)?)") && get(name) != null);
     }
 
     /**
