@@ -54,7 +54,7 @@
                 <tr class="contract-field">
                   <th scope="row" class="mono">${field.name()}</th>
                   <td class="wrap">${field.value()}</td>
-                  <td>@if(structure == structures.getFirst() && field.name().equals(contract.subject()))@template.ui.badge(tone = Tone.INFO, text = "orders the messages")@endif @if(field.isPersonal())@template.ui.badge(tone = Tone.INFO, text = "personal, encrypted")@endif @if(field.isOptional())@template.ui.badge(text = "optional")@endif</td>
+                  <td>@if(structure == structures.getFirst() && field.name().equals(contract.subject()))@template.ui.badge(tone = Tone.INFO, text = "subject: sets the order")@endif @if(field.isPersonal())@template.ui.badge(tone = Tone.INFO, text = "personal, encrypted")@endif @if(field.isOptional())@template.ui.badge(text = "optional")@endif</td>
                 </tr>
               @endfor
             @endfor

@@ -3,6 +3,7 @@
 @import dev.tidings.operations.doctor.Finding
 @param Finding finding
 @param boolean linked = true
+@param boolean advised = true
 !{var tone = Figures.tone(finding.severity()); var remedy = Remedy.of(finding);}
 <li class="finding ${tone.css()}" data-code="${finding.code()}" data-service="${finding.service()}">
   <span class="finding-icon">@template.ui.icon(name = tone.word())<span class="unseen">${tone.word()}</span></span>
@@ -13,7 +14,7 @@
       @if(!finding.title().equals(finding.about()))<span class="finding-about">${finding.about()}</span>@endif
     </div>
     <p class="finding-what">${finding.what()}</p>
-    @if(!remedy.advice().isEmpty())<p class="finding-remedy">${remedy.advice()}</p>@endif
+    @if(advised && !remedy.advice().isEmpty())<p class="finding-remedy">${remedy.advice()}</p>@endif
   </div>
   @if(linked && remedy.href() != null)<a class="button small" href="${remedy.href()}">${remedy.label()}<span class="unseen">: ${finding.about()}</span>@template.ui.icon(name = "right")</a>@endif
 </li>

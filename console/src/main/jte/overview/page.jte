@@ -23,11 +23,11 @@
           </li>
         @endfor
         @for(var group : model.groups())
-          @for(var finding : group.shown())@template.overview.finding(finding = finding)@endfor
+          @for(var finding : group.shown())@template.overview.finding(finding = finding, advised = !group.repeats(finding))@endfor
           @if(!group.folded().isEmpty())
             <li id="more-${group.id()}" class="findings-more"><details>
               <summary>${group.folded().size() + group.omitted()} more of this kind</summary>
-              <ol class="findings">@for(var finding : group.folded())@template.overview.finding(finding = finding)@endfor</ol>
+              <ol class="findings">@for(var finding : group.folded())@template.overview.finding(finding = finding, advised = !group.repeats(finding))@endfor</ol>
               @if(group.omitted() > 0)<p class="muted small">${group.omitted()} are not listed here. <a href="api/v1/doctor">The JSON report</a> has all.</p>@endif
             </details></li>
           @endif

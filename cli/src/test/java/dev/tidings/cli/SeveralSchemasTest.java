@@ -67,6 +67,18 @@ class SeveralSchemasTest {
     }
 
     @Test
+    void subscriptions_are_listed_in_all_schemas_but_paused_in_one() throws SQLException {
+        execute("insert into mail.inbox_consumer (consumer, progress) values ('mail.queue', now())");
+        execute("insert into stock.inbox_consumer (consumer, progress) values ('stock.queue', now())");
+
+        assertThat(operator.run("subscriptions", "list", "--json").json().findValuesAsString("schema"))
+                .containsExactly("mail", "stock");
+        assertThat(operator.run("subscriptions", "pause", "mail.queue", "--because", "a move")
+                        .exitCode())
+                .isEqualTo(2);
+    }
+
+    @Test
     void a_position_or_a_number_of_several_schemas_needs_a_choice() {
         var page = operator.run("dlq", "list", "--after", "1");
         var shown = operator.run("dlq", "show", "1");

@@ -43,6 +43,25 @@ class SubscriptionsCommandTest {
     }
 
     @Test
+    void each_change_leaves_one_audit_row(Parts parts) throws SQLException {
+        var rows = two(parts);
+        parts.execute(
+                "insert into %s.service_queue values ('urn:shop', 'mails.queue', null, true)".formatted(rows.schema()));
+
+        for (int i = 0; i < 2; i++) rows.run("subscriptions", "pause", "mails.queue", "--because", "a move");
+        for (int i = 0; i < 2; i++) rows.run("subscriptions", "resume", "mails.queue");
+        for (int i = 0; i < 2; i++) rows.run("contracts", "retire", "mails.queue");
+
+        var audit = "select count(*) from " + rows.schema() + ".audit where about = 'queue mails.queue'";
+        assertThat(parts.count(audit)).isEqualTo(3);
+        assertThat(
+                        parts.count(
+                                audit
+                                        + " and (what, why) in (('subscriptions pause', 'a move'), ('subscriptions resume', ''), ('contracts retire', ''))"))
+                .isEqualTo(3);
+    }
+
+    @Test
     void pausing_an_unknown_queue_prints_a_warning(Parts parts) throws SQLException {
         var paused = two(parts).run("subscriptions", "pause", "mail.queue", "--because", "a slip");
 

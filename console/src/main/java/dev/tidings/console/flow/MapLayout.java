@@ -36,7 +36,7 @@ import java.util.TreeMap;
  */
 final class MapLayout {
 
-    static final int MOST_BOXES = 30;
+    private static final int MOST_BOXES = 30;
 
     /** Smaller depths come and go between two samples, and would make the map jump. */
     private static final int PILE = 100;
@@ -90,6 +90,7 @@ final class MapLayout {
     private void addGroup(String service, List<QueueFlow> queues, Set<QueueFlow> drawn) {
         int top = bottom;
         int first = boxes.size();
+        if (queues.stream().filter(each -> !drawn.contains(each)).count() == 1) drawn.addAll(queues);
         var rest = queues.stream().filter(each -> !drawn.contains(each)).toList();
         boolean isOneLine = rest.size() == queues.size()
                 || (queues.size() == 1 && detail(queues.getFirst()).isEmpty());

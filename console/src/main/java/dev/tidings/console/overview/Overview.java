@@ -22,7 +22,15 @@ public record Overview(Sample sample) {
     public record Verdict(Tone tone, String icon, String title, String text) {}
 
     /** Findings of one kind. A service that is down must not push all other findings off the screen. */
-    public record Group(String id, List<Finding> shown, List<Finding> folded, int omitted) {}
+    public record Group(String id, List<Finding> shown, List<Finding> folded, int omitted) {
+
+        /** Returns whether the first finding has already given the same advice. */
+        public boolean repeats(Finding finding) {
+            var first = shown.getFirst();
+            return !first.equals(finding)
+                    && Remedy.of(first).advice().equals(Remedy.of(finding).advice());
+        }
+    }
 
     /** Says that all is well only if each server has answered just now. */
     public Verdict verdict() {
@@ -37,7 +45,7 @@ public record Overview(Sample sample) {
                     Tone.ERROR,
                     "error",
                     Formats.plural(errors, "problem") + (errors == 1 ? " needs" : " need") + " you now",
-                    rest + (errors + warnings == 1 ? "It does not go away by itself." : "Begin at the top."));
+                    rest + (errors + warnings == 1 ? "The finding below says what to do." : "Begin at the top."));
         }
         if (warnings > 0)
             return new Verdict(

@@ -20,7 +20,7 @@ public final class Figures {
     /** Returns the age of the oldest; empty if nothing is known to wait. */
     public static String age(Waiting waiting) {
         var oldest = waiting.oldest();
-        if (oldest != null) return "oldest " + Formats.age(oldest);
+        if (oldest != null) return "oldest " + Formats.age(oldest) + (waiting.isMinimum() ? "+" : "");
         return waiting.count() == 0 ? "" : "age unknown";
     }
 

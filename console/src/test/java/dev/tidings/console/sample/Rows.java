@@ -5,13 +5,16 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.console.TestConsole;
 import dev.tidings.console.Visitor;
 import org.jsoup.nodes.Document;
+import tools.jackson.databind.JsonNode;
 
 /** The rows that a running service would leave in its schema. */
 public record Rows(TestConsole console, String schema) {
 
     public static Rows of(TestConsole console, String schema) {
         if (!schema.equals(TestConsole.ORDERS)) console.addService(schema);
-        return new Rows(console, schema);
+        return new Rows(console, schema).execute("""
+            update %s.outbox_lane set owner = 'test', expires_at = now() + interval '1 day';
+            insert into %s.outbox_relay values ('test', now() + interval '1 day')""");
     }
 
     /** Loads a page until all servers have answered, as a browser does. */
@@ -19,6 +22,12 @@ public record Rows(TestConsole console, String schema) {
         return await().until(
                         () -> visitor.page(address),
                         page -> page.select("#sample-age.tone-ok").size() == 1);
+    }
+
+    /** Asks the API once the sample is current, which may take longer than the API waits. */
+    public static JsonNode settledJson(Visitor visitor, String address) {
+        return await().until(
+                        () -> visitor.json(address), json -> !json.toString().contains("not answered yet"));
     }
 
     public Rows publishes(String type) {
@@ -60,8 +69,9 @@ public record Rows(TestConsole console, String schema) {
 
     public Rows stuckSaga(String name) {
         return execute("""
-            insert into %s.saga (id, name, version, key, status, reason, state, progress, correlation_id)
-            values (gen_random_uuid(), ?, 1, 'o-7', 'STUCK', 'the refund was refused', '{}', '{"steps": []}', 'c')""", name);
+            insert into %s.saga (id, name, version, key, status, state, progress, correlation_id)
+            values (gen_random_uuid(), ?, 1, 'o-7', 'STUCK', '{}',
+                    '{"cancelled": false, "stuckReason": "the refund was refused", "steps": []}', 'c')""", name);
     }
 
     public Rows parkedStream(String projection) {

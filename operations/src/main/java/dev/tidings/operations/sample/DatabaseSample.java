@@ -36,6 +36,10 @@ record DatabaseSample(List<String> names, List<ServiceFlow> services, Checkup ch
         return new DatabaseSample(names, flows, examine(all, database, found.values(), outages), outages);
     }
 
+    boolean isDown() {
+        return services.isEmpty() && !outages.isEmpty();
+    }
+
     static String about(Database database) {
         return "database " + database.name();
     }

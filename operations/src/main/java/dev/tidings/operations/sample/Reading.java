@@ -23,8 +23,8 @@ final class Reading<T> {
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     static final Duration SILENCE = Duration.ofSeconds(15);
 
-    /** A server that is slow to answer gets this many times as long to rest. */
-    private static final int REST = 25;
+    /** The pause is this many times as long as the question took, so samples cost about 2% of one CPU. */
+    private static final int REST = 50;
 
     /** An answer still serves this long after the next is due, so a page that polls never waits. */
     private static final Duration GRACE = Duration.ofSeconds(10);
@@ -32,6 +32,7 @@ final class Reading<T> {
     private static final Logger log = LoggerFactory.getLogger(Reading.class);
 
     private final Supplier<T> question;
+    private final Predicate<T> isFailure;
     private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition answered = lock.newCondition();
@@ -49,7 +50,8 @@ final class Reading<T> {
     private boolean isClosed;
 
     /** @param question returns a failure of the server as a value */
-    Reading(Supplier<T> question, InstantSource clock) {
+    Reading(Supplier<T> question, Predicate<T> isFailure, InstantSource clock) {
+        this.isFailure = isFailure;
         this.question = question;
         this.clock = clock;
     }
@@ -123,7 +125,8 @@ final class Reading<T> {
             want();
             while (!isCurrent() && asking != null) {
                 var since = askedAt.isBefore(viewerSince) ? askedAt : viewerSince;
-                var limit = changes == changesInValue ? patience.usually() : patience.afterAction();
+                boolean mayShowAction = changes != changesInValue && (value == null || !isFailure.test(value));
+                var limit = mayShowAction ? patience.afterAction() : patience.usually();
                 var left = shorter(Duration.between(clock.instant(), since.plus(limit)), limit);
                 if (!await(left)) break;
                 want();

@@ -35,10 +35,12 @@ public final class Samples implements AutoCloseable {
         this.services = services;
         this.clock = clock;
         for (var each : services.databases())
-            databases.put(each, new Reading<>(() -> DatabaseSample.read(services, each), clock));
+            databases.put(
+                    each, new Reading<>(() -> DatabaseSample.read(services, each), DatabaseSample::isDown, clock));
         this.broker = services.broker()
                 .map(KeptBroker::new)
-                .map(kept -> new OfBroker(kept, new Reading<>(() -> kept.read(queues), clock)))
+                .map(kept -> new OfBroker(
+                        kept, new Reading<>(() -> kept.read(queues), answer -> answer.outage() != null, clock)))
                 .orElse(null);
     }
 

@@ -1,0 +1,136 @@
+package dev.tidings.console.flow;
+
+import static dev.tidings.console.TestConsole.ORDERS;
+import static dev.tidings.console.sample.Rows.settled;
+import static dev.tidings.console.sample.Rows.settledJson;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.tidings.EventType;
+import dev.tidings.Subscription;
+import dev.tidings.console.TestConsole;
+import dev.tidings.console.sample.Rows;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(TestConsole.Extension.class)
+class FlowPagesTest {
+
+    private static final String MAILS = "flow/queue?service=orders&queue=mails.queue";
+
+    @EventType("order.placed")
+    record OrderPlaced(String order) {}
+
+    @Test
+    void running_services_appear_with_the_way_between_them(TestConsole console) {
+        console.addService("mails");
+        console.run(
+                "mails",
+                tidings -> tidings.subscribe(
+                        Subscription.of("mails.queue").on(OrderPlaced.class, (order, context) -> {})));
+        console.run(ORDERS, tidings -> tidings.types(OrderPlaced.class));
+        await().until(() -> console.database()
+                        .count(
+                                "select (select count(*) from orders.service_publication) * count(*) from mails.service_binding")
+                > 0);
+
+        var page = settled(console.viewer(), "flow");
+
+        assertThat(page.select("#queues tbody th").text()).isEqualTo("mails.queue From orders to mails");
+        assertThat(page.select(".map-publisher[data-service=orders] .map-edge")).hasSize(1);
+        assertThat(page.select("#publisher-orders").text()).contains("1 type mails");
+        assertThat(page.select("[style]")).isEmpty();
+        assertThat(settledJson(console.viewer(), "api/v1/flow").at("/queues/0/from"))
+                .hasToString("[{\"service\":\"orders\",\"type\":\"order.placed\"}]");
+    }
+
+    @Test
+    void unknown_figures_are_shown_as_unknown(TestConsole console) {
+        console.database()
+                .execute("insert into orders.inbox_consumer (consumer, progress) values ('quiet.queue', now())");
+        Rows.of(console, ORDERS).deadLetters("mails.queue", "Boom", 10_001).retries("mails.queue", 2);
+
+        var page = settled(console.viewer(), "flow");
+
+        assertThat(page.select("tr[data-queue=mails.queue] td").eachText())
+                .containsExactly("unknown", "unknown", "unknown", "2 oldest 3 min", "10,000+ oldest 17 min+");
+        assertThat(page.select("tr[data-queue=quiet.queue] td").eachText())
+                .as("the count stopped before it could reach the dead letters of this queue")
+                .containsExactly("unknown", "unknown", "unknown", "0", "unknown");
+        assertThat(page.select("#publisher-orders").text()).contains("No instance of this release has started");
+        var json = settledJson(console.viewer(), "api/v1/flow");
+        assertThat(json.at("/queues/0/waiting")).hasToString("{\"count\":null,\"exact\":false,\"oldestMillis\":null}");
+        assertThat(json.at("/services/0/publishes").isNull()).isTrue();
+    }
+
+    @Test
+    void a_late_queue_shows_the_age_that_its_instance_has_noted(TestConsole console) {
+        Rows.of(console, ORDERS).consumes("mails.queue", "order.placed");
+        console.database().execute("""
+            insert into orders.instance_trouble
+            values ('one', '{queue-late}', '{mails.queue}', '{7}', '{300000}', '{""}', now() + interval '1 hour')""");
+
+        var page = settled(console.viewer(), "flow");
+
+        assertThat(page.select("tr[data-queue=mails.queue]").text()).contains("late", "oldest 5 min");
+    }
+
+    @Test
+    void the_map_of_many_queues_draws_those_with_trouble_and_the_table_lists_all(TestConsole console) {
+        console.database()
+                .execute(
+                        "insert into orders.service_queue select 'urn:test', 'q' || n, null, true from generate_series(1, 200) n");
+        Rows.of(console, ORDERS).deadLetters("q177", "Boom", 2);
+
+        var page = settled(console.viewer(), "flow");
+
+        assertThat(page.select(".map-queue .map-label").eachText()).containsExactly("q177", "199 more queues");
+        assertThat(page.select("tr[data-queue]").eachAttr("data-queue"))
+                .hasSize(200)
+                .startsWith("q177");
+    }
+
+    @Test
+    void an_operator_pauses_and_resumes_with_a_reason_and_the_next_page_shows_it(TestConsole console) {
+        Rows.of(console, ORDERS).consumes("mails.queue", "order.placed");
+        var operator = console.operator();
+        var pause = settled(operator, MAILS).expectFirst("#pause-form");
+        assertThat(settled(console.viewer(), MAILS).select("dialog")).isEmpty();
+        assertThat(operator.submit(pause, "why", " ").status()).isEqualTo(400);
+
+        assertThat(operator.submit(pause, "why", "<i>a move</i>").notice()).startsWith("Paused");
+
+        assertThat(settled(operator, MAILS).select("#paused").text()).contains("<i>a move</i>");
+        assertThat(operator.submit(pause, "why", "again").status()).isEqualTo(409);
+        var remedy = settled(operator, "").expectFirst(".finding[data-code=queue-paused] a");
+        var resume = settled(operator, remedy.attr("href")).expectFirst("#resume-form");
+        assertThat(operator.submit(resume, "why", "moved").notice()).startsWith("Resumed");
+        assertThat(settled(operator, "").select(".finding")).isEmpty();
+        assertThat(console.database()
+                        .strings("select concat_ws(', ', who, what, about, why) from orders.audit order by id"))
+                .containsExactly(
+                        "operator, subscriptions pause, queue mails.queue, <i>a move</i>",
+                        "operator, subscriptions resume, queue mails.queue, moved");
+    }
+
+    @Test
+    void the_api_pauses_and_says_if_the_queue_is_unknown(TestConsole console) {
+        var operator = console.operator();
+        var body = "{\"service\": \"orders\", \"queue\": \"slip.queue\", \"why\": \"a move\"}";
+
+        var paused = operator.postJson("api/v1/subscriptions/pause", body).ok().json();
+
+        assertThat(paused.path("known").asBoolean()).isFalse();
+        assertThat(operator.json("api/v1/subscriptions?service=orders")
+                        .at("/subscriptions/0/why")
+                        .asString())
+                .isEqualTo("a move");
+        assertThat(operator.postJson("api/v1/subscriptions/resume", body).status())
+                .isEqualTo(200);
+        assertThat(operator.postJson("api/v1/subscriptions/resume", body).status())
+                .isEqualTo(409);
+        assertThat(settled(operator, "flow").select(".empty").text()).contains("No queue is known yet");
+        await().until(() ->
+                operator.get("flow/queue?service=orders&queue=slip.queue").status() == 404);
+    }
+}
