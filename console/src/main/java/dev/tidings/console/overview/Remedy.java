@@ -61,6 +61,7 @@ public record Remedy(@Nullable String href, String label, String advice) {
             case "failed/scheduled" -> "See the schedule";
             case "failed/outbox" -> "See the outbox";
             case "sagas" -> "See the sagas";
+            case "activity" -> "See the jobs";
             case "events", "events/projection" -> "See the projection";
             default -> "See the details";
         };

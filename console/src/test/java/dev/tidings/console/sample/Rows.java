@@ -71,7 +71,7 @@ public record Rows(TestConsole console, String schema) {
         return execute("""
             insert into %s.saga (id, name, version, key, status, state, progress, correlation_id)
             values (gen_random_uuid(), ?, 1, 'o-7', 'STUCK', '{}',
-                    '{"cancelled": false, "stuckReason": "the refund was refused", "steps": []}', 'c')""", name);
+                    '{"cancelled": false, "stuck_reason": "the refund was refused", "steps": []}', 'c')""", name);
     }
 
     public Rows parkedStream(String projection) {
