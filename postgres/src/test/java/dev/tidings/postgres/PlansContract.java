@@ -88,6 +88,7 @@ interface PlansContract {
         for (int time = 0; time < 12; time++) {
             statements.attention();
             statements.backlogs();
+            statements.troubles();
             statements.claimNew();
         }
         for (int time = 0; time < 12; time++) statements.failAndHurry();
@@ -97,6 +98,7 @@ interface PlansContract {
         long attention =
                 pages.of(() -> assertThat(statements.attention().isNone()).isFalse());
         long backlogs = pages.of(() -> assertThat(statements.backlogs()).isNotEmpty());
+        long troubles = pages.of(() -> assertThat(statements.troubles()).isNotEmpty());
         long retry = pages.of(() -> assertThat(statements.failAndHurry()).isEqualTo(1));
         tables.freeHeldRows(); // after the counts, which need held rows
         long claim = pages.of(() ->
@@ -106,6 +108,8 @@ interface PlansContract {
         return Stream.of(
                 readsFewerPages("count rows that need attention", attention, 2 * Attention.BOUND + FEW_PAGES),
                 readsFewerPages("count backlogs", backlogs, 5 * Backlog.BOUND + FEW_PAGES),
+                // It counts at more places, and searches the chain of each subject.
+                readsFewerPages("find troubles", troubles, 15 * Attention.BOUND),
                 readsFewerPages("retry recent failures", retry, FEW_PAGES),
                 readsFewerPages("claim ten of many due rows", claim, FEW_PAGES));
     }

@@ -4,6 +4,7 @@ import static dev.tidings.postgres.GrownTables.QUEUE;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.Trouble;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.saga.SagaRequest;
@@ -251,6 +252,10 @@ final class Statements {
 
     List<Backlog> backlogs() {
         return store.backlogs();
+    }
+
+    List<Trouble> troubles() {
+        return requireNonNull(store.troubles()).find();
     }
 
     Attention attention() throws SQLException {

@@ -17,15 +17,14 @@ final class DatabaseChecks {
 
     private final Examination examination;
     private final Duration maxAge;
-    private final int bound;
+    private final Tables.Bounds bounds;
     private final Map<String, String> consumed = new LinkedHashMap<>();
     private final SharedQueues sharedQueues = new SharedQueues();
 
-    /** @param bound counts stop here */
-    DatabaseChecks(Examination examination, Duration maxAge, int bound) {
+    DatabaseChecks(Examination examination, Duration maxAge, Tables.Bounds bounds) {
         this.examination = examination;
         this.maxAge = maxAge;
-        this.bound = bound;
+        this.bounds = bounds;
     }
 
     void lookAtServer(DataSource database, InstantSource clock) {
@@ -42,7 +41,7 @@ final class DatabaseChecks {
     private void lookAt(Service service, List<String> there, Examination ofService) {
         var store = service.store();
         if (!ofService.run(new SchemaTables(store, there)).isEmpty()) return;
-        ofService.run(new SchemaChecks(new Tables(service, bound), maxAge).all());
+        ofService.run(new SchemaChecks(new Tables(service, bounds), maxAge).all());
         for (var queue : ofService.ask("inbox of " + store.schema(), store::consumers, Set.<String>of())) {
             consumed.putIfAbsent(queue, service.name());
             sharedQueues.consumed(queue, store.schema());

@@ -25,11 +25,6 @@ public final class Doctor {
 
     private static final int CLOSE_MILLIS = 2_000;
 
-    /** The console asks every few seconds, so its counts stop early. */
-    private static final int CONSOLE_COUNTS = 10_000;
-
-    private static final int COMMAND_COUNTS = 1_000_000;
-
     private final EnvironmentVariables environment;
     private final Request request;
     private final InstantSource clock;
@@ -64,13 +59,13 @@ public final class Doctor {
         this.environment = environment;
         this.request = request;
         this.clock = clock;
-        this.databaseChecks = new DatabaseChecks(examination, request.maxAge(), COMMAND_COUNTS);
+        this.databaseChecks = new DatabaseChecks(examination, request.maxAge(), Tables.Bounds.COMMAND);
     }
 
     /** Checks one database and its services, at a cost that does not grow with their tables. */
     public static Checkup examine(DataSource database, List<Service> services) {
         var examination = new Examination();
-        var checks = new DatabaseChecks(examination, TroubleKind.LATE_AFTER, CONSOLE_COUNTS);
+        var checks = new DatabaseChecks(examination, TroubleKind.LATE_AFTER, Tables.Bounds.CONSOLE);
         var there = examination.ask("database", () -> StoreInspection.schemas(database), List.<String>of());
         if (examination.findings().isEmpty()) {
             checks.lookAtServer(database, InstantSource.system());

@@ -79,7 +79,7 @@ final class OverdueWork implements Check {
                 kind,
                 found.size() == 1 ? found.getFirst().name() : "",
                 about,
-                "due for more than a minute, but not processed: " + tables.count(Tables.sum(found))
+                "due for more than a minute, but not processed: " + tables.countFound(Tables.sum(found))
                         + ", the oldest for " + Ages.text(longest),
                 remedy));
     }
@@ -90,7 +90,7 @@ final class OverdueWork implements Check {
                 TroubleKind.SAGAS_FAILING,
                 saga.name(),
                 "saga " + saga.name(),
-                "cannot continue in spite of retries: " + tables.count(saga.count(), all)
+                "cannot continue in spite of retries: " + tables.countFound(saga.count(), all)
                         + (latest.isEmpty() ? "" : "; the latest: " + latest.getFirst()),
                 "Fix the reason: an error in a local step, or a state that needs a newer version of the service."
                         + " Tidings retries at least every eleven minutes. To retry one now, run"
@@ -103,7 +103,7 @@ final class OverdueWork implements Check {
                 queue.name(),
                 "queue " + queue.name(),
                 "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
-                        + tables.count(queue.count()),
+                        + tables.countFound(queue.count()),
                 "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
                         + " dlq list --schema " + tables.schema() + " --queue " + queue.name() + " lists them.");
     }
@@ -114,7 +114,7 @@ final class OverdueWork implements Check {
                 queue.name(),
                 "queue " + queue.name(),
                 "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
-                        + tables.count(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
+                        + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
                 "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema() + " --queue "
                         + queue.name() + ". retries list shows the failures.");
     }

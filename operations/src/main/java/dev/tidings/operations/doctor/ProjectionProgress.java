@@ -43,7 +43,7 @@ record ProjectionProgress(Tables tables) implements Check {
                 PROJECTION_PARKED,
                 projection.name(),
                 "projection " + projection.name(),
-                "parked streams, whose read model is stale: " + tables.count(projection.count())
+                "parked streams, whose read model is stale: " + tables.countFound(projection.count())
                         + (one.isEmpty() ? "" : "; the first: " + one.getFirst()),
                 "Fix the handler, then run " + command("events retry " + projection.name() + " STREAM")
                         + " for each stream. events projections lists them.");
@@ -82,8 +82,9 @@ record ProjectionProgress(Tables tables) implements Check {
                                 + "). To roll it back: select pg_terminate_backend(" + open.process() + ");");
     }
 
-    private static String waiting(Found events) {
-        return "waiting events: " + (events.count() < MOST_EVENTS ? "" : "at least ") + events.count()
+    private String waiting(Found events) {
+        return "waiting events: "
+                + (events.count() < MOST_EVENTS ? tables.countFound(events.count()) : "at least " + MOST_EVENTS)
                 + ", the oldest for " + Ages.text(events.age());
     }
 

@@ -35,13 +35,26 @@ final class Tables {
          group by type, reason, given_up_at is not null order by count(*) desc, type, reason limit 100""";
 
     private final Service service;
-    private final int bound;
+    private final Bounds bounds;
     private @Nullable List<Found> troubles;
     private @Nullable Outbox outbox;
 
-    Tables(Service service, int bound) {
+    Tables(Service service, Bounds bounds) {
         this.service = service;
-        this.bound = bound;
+        this.bounds = bounds;
+    }
+
+    /**
+     * Where counts stop.
+     *
+     * @param troubles for the function {@code troubles}, which searches an index for each row of an ordered queue
+     */
+    record Bounds(int rows, int troubles) {
+
+        /** The console asks every few seconds. */
+        static final Bounds CONSOLE = new Bounds(10_000, 1_000);
+
+        static final Bounds COMMAND = new Bounds(1_000_000, 1_000_000);
     }
 
     /** A row of the function {@code troubles}. */
@@ -63,12 +76,12 @@ final class Tables {
     }
 
     int bound() {
-        return bound;
+        return bounds.rows();
     }
 
     List<Found> troubles(TroubleKind kind) throws SQLException {
         var all = troubles;
-        if (all == null) troubles = all = service.query(TROUBLES, Tables::found, bound);
+        if (all == null) troubles = all = service.query(TROUBLES, Tables::found, bounds.troubles());
         return all.stream().filter(each -> each.code().equals(kind.code())).toList();
     }
 
@@ -85,7 +98,7 @@ final class Tables {
     Outbox outbox() throws SQLException {
         var read = outbox;
         if (read == null)
-            outbox = read = service.query(PENDING, row -> new Outbox(row.getLong(1), age(row, 2)), bound)
+            outbox = read = service.query(PENDING, row -> new Outbox(row.getLong(1), age(row, 2)), bound())
                     .getFirst();
         return read;
     }
@@ -94,7 +107,7 @@ final class Tables {
         return service.query(
                 HELD,
                 row -> new HeldBack(row.getString(1), row.getString(2), row.getLong(3), row.getBoolean(4)),
-                bound);
+                bound());
     }
 
     static @Nullable Duration age(ResultSet row, int column) throws SQLException {
@@ -112,6 +125,15 @@ final class Tables {
 
     /** Returns the count of a group as text. It is a minimum if all groups together have reached the bound. */
     String count(long count, long ofAllGroups) {
-        return (ofAllGroups < bound ? "" : "at least ") + count;
+        return (ofAllGroups < bound() ? "" : "at least ") + count;
+    }
+
+    /** Returns a count of the function {@code troubles} as text, as {@link #count(long, long)} does. */
+    String countFound(long count, long ofAllGroups) {
+        return (ofAllGroups < bounds.troubles() ? "" : "at least ") + count;
+    }
+
+    String countFound(long count) {
+        return countFound(count, count);
     }
 }

@@ -95,7 +95,7 @@ final class UnhandledMessages implements Check {
                 TroubleKind.RETRIES_STUCK,
                 queues.size() == 1 ? queues.getFirst() : "",
                 about(),
-                "due for more than a minute, but not handled: " + tables.count(Tables.sum(stuck))
+                "due for more than a minute, but not handled: " + tables.countFound(Tables.sum(stuck))
                         + (suspect == 0 ? "" : ", of which an attempt never ended: " + suspect),
                 "Start the services that subscribe to their queues. If they run, check their health for an open"
                         + " circuit breaker, and look for a pause. " + Tool.COMMAND + " retries list --schema "
