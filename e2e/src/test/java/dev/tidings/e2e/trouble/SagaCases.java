@@ -62,6 +62,7 @@ final class SagaCases {
                 });
         var tidings = ward.start(builder -> builder.saga(saga).subscribe(seats));
         ward.publish(new Wanted("Hamlet"));
+        Faces.patiently().until(() -> tidings.sagas().find("show", "Hamlet") != null);
         return tidings;
     }
 
@@ -88,14 +89,15 @@ final class SagaCases {
                         "seat",
                         BookSeat.class,
                         SagaCases::seat,
-                        step -> step.readOnly().timeout(AT_ONCE).retry(Backoff.none()));
+                        step -> step.readOnly().timeout(Duration.ofHours(1)));
         ward.mail.fail(new IllegalStateException("the note cannot be deleted"));
-        begin(ward, saga);
-        ward.change("update {schema}.saga set due_at = now() where failures = 1");
+        var tidings = begin(ward, saga);
+        request(tidings, SagaRequest.CANCEL).apply();
+        ward.change("update {schema}.saga set due_at = now() where failures >= 1");
         ward.change("update {schema}.saga set due_at = now() where failures >= 2");
         return () -> {
             ward.mail.work();
-            ward.change("update {schema}.saga set due_at = now() where failures > 0 or status = 'COMPENSATED'");
+            ward.service().update("update {schema}.saga set due_at = now() where failures > 0");
         };
     }
 
@@ -107,7 +109,6 @@ final class SagaCases {
                                 BookSeat.class,
                                 SagaCases::seat,
                                 step -> step.readOnly().timeout(Duration.ofHours(1))));
-        Faces.patiently().until(() -> tidings.sagas().find("show", "Hamlet") != null);
         tidings.stopConsuming();
         ward.change("update {schema}.saga set due_at = now() - interval '5 minutes'");
         return ward::restart;

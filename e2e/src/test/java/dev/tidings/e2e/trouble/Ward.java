@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -139,11 +140,13 @@ final class Ward implements AutoCloseable {
 
     /** Returns a scrape without trouble. */
     String awaitHealthy() {
+        var checked = new AtomicReference<>("");
         Faces.patiently().untilAsserted(() -> {
-            assertThat(scrape()).contains("\ntidings_lanes_owned 64.0").doesNotContain("\ntidings_trouble{");
+            checked.set(scrape());
+            assertThat(checked.get()).contains("\ntidings_lanes_owned 64.0").doesNotContain("\ntidings_trouble{");
             assertThat(health().getStatus().getCode()).as("%s", health()).isEqualTo("UP");
         });
-        return scrape();
+        return requireNonNull(checked.get());
     }
 
     Tidings tidings() {
