@@ -103,7 +103,6 @@ begin
     return jobs + entries;
 end $$;
 
--- END
 -- What the services of this schema consist of. Each running instance writes its rows at its start and renews seen_at
 -- every minute, so the rows of all versions stand side by side. A running instance deletes rows that nobody has renewed
 -- for 30 days. A lasting queue stays, with its last bindings, until a person retires it: it still gets messages.
@@ -159,7 +158,6 @@ create table service_saga_step (
     primary key (saga, version, position)
 );
 
--- END
 -- The troubles that only an instance knows, such as an open circuit breaker. An instance has a row only while it has
 -- such troubles, and renews it every few seconds. Each write also deletes the expired rows of other instances.
 create table instance_trouble (
@@ -334,14 +332,6 @@ create function troubles(bound int)
     select code, name, rows, (extract(epoch from now() - since) * 1000)::bigint, why, subjects
       from found order by code, rows desc, name, why
 $$;
-
--- END
--- SECTION failed (replace this line)
-
--- END
--- SECTION story (replace this line)
-
--- END
 
 -- Roles that got their rights by "grant on all tables" have none on new tables. So that their commands keep working, a
 -- role that may read unhandled may read the new tables, and one that may change it may change them. A role that may
