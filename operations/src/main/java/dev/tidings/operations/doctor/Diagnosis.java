@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
+/** The findings and notes of all checks, and which servers they have reached. */
 public record Diagnosis(Instant at, Part broker, Part database, List<Finding> all) {
 
     public Diagnosis {

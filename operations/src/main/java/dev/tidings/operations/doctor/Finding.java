@@ -20,6 +20,7 @@ public record Finding(Severity severity, String code, String about, String what,
         this(severity, code, about, what, remedy, new Origin(null, "", "", Map.of()));
     }
 
+    /** The urgency of a finding. */
     public enum Severity {
         /** No problem. Reported to show that the check ran. */
         NOTE,
@@ -29,7 +30,11 @@ public record Finding(Severity severity, String code, String about, String what,
         ERROR
     }
 
-    /** @param filter further query parameters of the page */
+    /**
+     * The place of a finding in the catalogue and the console.
+     *
+     * @param filter further query parameters of the page
+     */
     public record Origin(@Nullable TroubleKind kind, String service, String subject, Map<String, String> filter) {}
 
     static Finding note(String code, String about, String what) {

@@ -5,6 +5,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+/** A diagnosis as JSON, for the command line and the API. */
 public final class JsonReport {
 
     private static final JsonMapper JSON =
