@@ -25,8 +25,9 @@ class JavadocSummaryTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /** Directories that no application depends on. */
-    private static final Set<String> PROGRAMS = Set.of("benchmarks", "cli", "compatibility", "shop", "torture");
+    /** Directories without a Java API. */
+    private static final Set<String> PROGRAMS =
+            Set.of("benchmarks", "cli", "compatibility", "console", "operations", "shop", "torture");
 
     @Test
     void every_public_type_has_a_summary() throws IOException {
