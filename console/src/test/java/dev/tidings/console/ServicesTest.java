@@ -18,6 +18,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +86,30 @@ class ServicesTest {
                 assertThatThrownBy(source::getConnection).hasMessageContaining("both connections were busy");
             }
             source.getConnection().close();
+        }
+    }
+
+    /** An interrupt would close the socket, and leave the statement on the server. */
+    @Test
+    void a_question_that_misses_its_deadline_is_not_interrupted(TestConsole console) {
+        var pool = console.database().dataSource();
+        var isLate = new Semaphore(0);
+        var hasBegun = new AtomicBoolean();
+        var wasInterrupted = new CompletableFuture<Boolean>();
+        try (var services =
+                Services.builder(Duration.ofMillis(100)).database("shop", pool).build()) {
+            await().until(() -> {
+                services.ask(service -> {
+                    hasBegun.set(true);
+                    isLate.acquireUninterruptibly();
+                    isLate.release();
+                    return wasInterrupted.complete(Thread.currentThread().isInterrupted());
+                });
+                return hasBegun.get();
+            });
+            isLate.release();
+
+            assertThat(wasInterrupted.join()).isFalse();
         }
     }
 

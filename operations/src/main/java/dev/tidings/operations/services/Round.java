@@ -7,16 +7,28 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
-/** The same work on several databases at once, with one deadline. */
+/**
+ * The same work on several databases at once, with one deadline.
+ *
+ * <p>Late work is not interrupted. An interrupt closes the socket of a virtual thread, so the driver would never cancel
+ * its statement, and the session would stay on the server for as long as it waits for a lock.
+ */
 record Round<T>(List<T> results, List<Outage> late) {
 
-    static <T> Round<T> of(List<Database> databases, Duration deadline, Function<Database, T> work) {
+    interface Work<T> {
+        /** @param isOver whether nobody waits for the result any more */
+        T on(Database database, BooleanSupplier isOver);
+    }
+
+    static <T> Round<T> of(List<Database> databases, Duration deadline, Work<T> work) {
+        var isOver = new AtomicBoolean();
         long end = System.nanoTime() + deadline.toNanos();
         var tasks = new ArrayList<FutureTask<T>>();
         for (var database : databases) {
-            var task = new FutureTask<>(() -> work.apply(database));
+            var task = new FutureTask<>(() -> work.on(database, isOver::get));
             Thread.ofVirtual().name("tidings-console-question").start(task);
             tasks.add(task);
         }
@@ -25,7 +37,7 @@ record Round<T>(List<T> results, List<Outage> late) {
             for (int i = 0; i < tasks.size(); i++) round.await(tasks.get(i), databases.get(i), end);
             return round;
         } finally {
-            for (var task : tasks) task.cancel(true);
+            isOver.set(true);
         }
     }
 

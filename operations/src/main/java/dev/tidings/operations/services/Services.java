@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,9 @@ public final class Services implements AutoCloseable {
     /** Does the same as {@link #all()} for one database, in the caller's thread. */
     public Answers<Service> in(Database database) {
         var outage = database.look(false);
-        return outage == null ? askEach(database, service -> service) : new Answers<>(List.of(), List.of(outage));
+        return outage == null
+                ? askEach(database, service -> service, () -> false)
+                : new Answers<>(List.of(), List.of(outage));
     }
 
     /** Returns the names of the services at the last look, also of those that are down. It asks no database. */
@@ -87,7 +90,7 @@ public final class Services implements AutoCloseable {
         var looked = look(false);
         var answers = new ArrayList<Answer<T>>();
         var outages = new ArrayList<>(looked.outages());
-        var round = Round.of(looked.sound(), deadline(), database -> askEach(database, question));
+        var round = Round.of(looked.sound(), deadline(), (database, isOver) -> askEach(database, question, isOver));
         for (var each : round.results()) {
             answers.addAll(each.answers());
             outages.addAll(each.outages());
@@ -158,7 +161,7 @@ public final class Services implements AutoCloseable {
     private record Looked(List<Database> sound, List<Outage> outages) {}
 
     private Looked look(boolean evenIfRecent) {
-        var round = Round.of(databases, deadline(), database -> {
+        var round = Round.of(databases, deadline(), (database, isOver) -> {
             var outage = database.look(evenIfRecent);
             return outage == null ? new Looked(List.of(database), List.of()) : new Looked(List.of(), List.of(outage));
         });
@@ -171,10 +174,11 @@ public final class Services implements AutoCloseable {
         return new Looked(sound, outages);
     }
 
-    private <T> Answers<T> askEach(Database database, Question<T> question) {
+    private <T> Answers<T> askEach(Database database, Question<T> question, BooleanSupplier isOver) {
         var answers = new ArrayList<Answer<T>>();
         var outages = new ArrayList<Outage>();
         for (var schema : database.known()) {
+            if (isOver.getAsBoolean()) break;
             SQLException failure;
             try {
                 var service = service(database, schema);
