@@ -30,6 +30,17 @@ class SubscriptionsCommandTest {
     }
 
     @Test
+    void a_pause_keeps_a_reason_that_is_too_long_for_the_audit_trail(Parts parts) throws SQLException {
+        var rows = two(parts);
+        var because = "x".repeat(3_000);
+
+        var paused = rows.run("subscriptions", "pause", "mails.queue", "--because", because);
+
+        assertThat(paused.exitCode()).isZero();
+        assertThat(rows.run("subscriptions", "list", "--json").out()).contains(because);
+    }
+
+    @Test
     void resume_ends_a_pause_once(Parts parts) throws SQLException {
         var rows = two(parts);
         rows.run("subscriptions", "pause", "mails.queue", "--because", "the mail server moves");

@@ -2,7 +2,6 @@ package dev.tidings.cli.subscription;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
-import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.subscription.Subscriptions;
 import java.sql.SQLException;
@@ -39,8 +38,6 @@ final class PauseSubscription implements Callable<Integer> {
     @Override
     public Integer call() {
         if (because.isBlank()) throw store.wrong("--because needs a reason.");
-        if (because.length() > Action.LONGEST_WHY)
-            throw store.wrong("--because is longer than " + Action.LONGEST_WHY + " characters.");
         return store.withService(this::pause);
     }
 
