@@ -24,6 +24,7 @@ class UpgradedRightsTest {
         grant select on all tables in schema tidings to onlooker;
         grant select, update on tidings.unhandled to "Night Shift";
         grant insert on tidings.subscription_pause to pauser;
+        create role retirer; grant select, delete on tidings.announcement to retirer;
         grant select, insert, update, delete on all tables in schema tidings to service;
         grant usage on all sequences in schema tidings to service;
         grant execute on all functions in schema tidings to service""";
@@ -49,6 +50,8 @@ class UpgradedRightsTest {
             }
             assertThat(rights(owner, "pauser", "audit")).containsExactly("insert");
             assertThat(rights(owner, "pauser", "job")).isEmpty();
+            for (var table : List.of("service_queue", "service_binding"))
+                assertThat(rights(owner, "retirer", table)).containsExactly("select", "delete");
             try (var pool = OwnSchema.pool(server.jdbcUrl(), "service", "")) {
                 PostgresStore.of(pool).verify(); // fails if the migration forgets one of its tables or functions
             }

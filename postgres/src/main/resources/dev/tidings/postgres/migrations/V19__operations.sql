@@ -335,7 +335,7 @@ $$;
 
 -- Roles that got their rights by "grant on all tables" have none on new tables. So that their commands keep working, a
 -- role that may read unhandled may read the new tables, and one that may change it may change them. A role that may
--- change anything on a person's behalf may add to the audit trail.
+-- change anything on a person's behalf may add to the audit trail, and one that may retire a queue may delete its record.
 do $$
 declare
     new_tables constant text := 'audit, job, job_letters, instance_trouble, '
@@ -355,6 +355,10 @@ begin
          where c.oid = any(array['unhandled', 'saga', 'subscription_pause', 'event_projection', 'event_parked',
                                  'personal_key', 'announcement', 'outbox', 'scheduled']::regclass[])
            and a.grantee <> quote_ident(current_user)::regrole and needed.statement is not null
+        union
+        select format('grant select, delete on service_queue, service_binding to %s',
+                      case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
+          from pg_class c, aclexplode(c.relacl) a where c.oid = 'announcement'::regclass and a.privilege_type = 'DELETE'
         union
         select format('grant execute on function %s to %s', new_functions, a.grantee::regrole)
           from pg_proc p, aclexplode(p.proacl) a
