@@ -92,6 +92,24 @@ class EventsCommandTest {
     }
 
     @Test
+    void a_switch_whose_audit_row_is_refused_does_not_happen(Parts parts) throws SQLException {
+        var shop = UnhandledRows.fresh(parts);
+        parts.execute("""
+            select %1$s.event_projection_register('orders', 'orders', 1, true, true, '{}', '{}');
+            select %1$s.event_projection_register('orders.v2', 'orders', 1, false, true, '{}', '{}');
+            alter table %1$s.audit add constraint takes_nothing check (false)
+            """.formatted(shop.schema()));
+
+        var refused = shop.run("events", "switch", "orders.v2");
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("takes_nothing");
+        assertThat(parts.count("""
+            select count(*) from %s.event_projection where is_live = (name = 'orders') and halts_at is null
+            """.formatted(shop.schema()))).isEqualTo(2);
+    }
+
+    @Test
     void reading_verbs_cover_all_schemas_and_changing_verbs_need_one(Parts parts) throws SQLException {
         parts.execute("create database several_event_stores");
         var url = parts.database().jdbcUrl().replaceFirst("(?<=\\d/)[^?]+", "several_event_stores");

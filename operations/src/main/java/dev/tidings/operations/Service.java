@@ -94,9 +94,20 @@ public final class Service {
     public long act(Action action, Change change) throws SQLException {
         return inTransaction(bound -> {
             long count = change.on(bound);
-            if (count > 0) bound.update(AUDIT, action.who(), action.what(), action.about(), action.why(), count);
+            if (count > 0) bound.update(AUDIT, rowOf(action, count));
             return count;
         });
+    }
+
+    /** Adds a row to the audit trail, for a change that has a transaction of its own. It does not commit. */
+    public void audit(Connection transaction, Action action, long count) throws SQLException {
+        try (var statement = prepare(transaction, AUDIT, rowOf(action, count))) {
+            statement.executeUpdate();
+        }
+    }
+
+    private static Object[] rowOf(Action action, long count) {
+        return new Object[] {action.who(), action.what(), action.about(), action.why(), count};
     }
 
     private PreparedStatement prepare(Connection connection, String sql, @Nullable Object[] arguments)

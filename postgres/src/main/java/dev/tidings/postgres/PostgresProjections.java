@@ -5,6 +5,7 @@ import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.SwitchResult;
+import dev.tidings.internal.eventstore.JoinedSwitch;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Rows of {@code event_projection} and {@code event_parked}, for people. */
-final class PostgresProjections implements Projections {
+final class PostgresProjections implements Projections, JoinedSwitch {
 
     private static final String LIST = """
         select p.name, p.is_live, p.shard, p.position, case when p.expires_at > clock_timestamp() then p.owner end as owner,
@@ -95,7 +96,12 @@ final class PostgresProjections implements Projections {
 
     @Override
     public SwitchResult switchTo(String projection, Differences differences, Duration atMost) {
-        return new VersionSwitch(database, schema, projection).run(differences, atMost);
+        return switchTo(projection, differences, atMost, transaction -> {});
+    }
+
+    @Override
+    public SwitchResult switchTo(String projection, Differences differences, Duration atMost, Companion companion) {
+        return new VersionSwitch(database, schema, projection, companion).run(differences, atMost);
     }
 
     @Override

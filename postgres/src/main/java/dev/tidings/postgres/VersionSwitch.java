@@ -7,6 +7,7 @@ import dev.tidings.eventstore.SwitchResult;
 import dev.tidings.eventstore.SwitchResult.Difference;
 import dev.tidings.eventstore.SwitchResult.Different;
 import dev.tidings.eventstore.SwitchResult.Switched;
+import dev.tidings.internal.eventstore.JoinedSwitch.Companion;
 import dev.tidings.spi.DatabaseOutage;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -66,11 +67,13 @@ final class VersionSwitch {
     private final Database database;
     private final Schema schema;
     private final String wanted;
+    private final Companion companion;
 
-    VersionSwitch(Database database, Schema schema, String wanted) {
+    VersionSwitch(Database database, Schema schema, String wanted, Companion companion) {
         this.database = database;
         this.schema = schema;
         this.wanted = wanted;
+        this.companion = companion;
     }
 
     /**
@@ -242,6 +245,7 @@ final class VersionSwitch {
             statement.setString(3, wanted);
             statement.executeUpdate();
         }
+        companion.in(connection);
         // Last, because readers wait from here to the commit.
         ReadModelTables.replaceViews(connection, wanted, next.get().tables());
 

@@ -10,7 +10,6 @@ import dev.tidings.eventstore.SwitchResult.NotReady;
 import dev.tidings.eventstore.SwitchResult.Switched;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.event.EventActions;
-import dev.tidings.operations.event.EventActions.UnrecordedSwitchException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -53,14 +52,8 @@ final class SwitchVersion implements Callable<Integer> {
 
     private int change(Service service) {
         var differences = accepts ? Differences.ACCEPTED : Differences.REFUSED;
-        try {
-            return report(new EventActions(service, store.who(), "")
-                    .switchTo(projection, differences, Duration.ofSeconds(seconds)));
-        } catch (UnrecordedSwitchException e) {
-            store.complain(String.valueOf(e.getMessage()));
-            store.complain("→ Do not repeat the switch. Check that this role may insert into the table audit.");
-            return Exit.FAILED;
-        }
+        return report(new EventActions(service, store.who(), "")
+                .switchTo(projection, differences, Duration.ofSeconds(seconds)));
     }
 
     private int report(SwitchResult result) {

@@ -3,10 +3,10 @@ package dev.tidings.operations.event;
 import dev.tidings.eventstore.Projections.Differences;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.SwitchResult;
+import dev.tidings.internal.eventstore.JoinedSwitch;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.access.DatabaseReason;
 import java.sql.SQLException;
 import java.time.Duration;
 
@@ -63,41 +63,15 @@ public record EventActions(Service service, String who, String why) {
         return service.act(action, bound -> bound.store().personalKeys().erase(person) ? 1 : 0) > 0;
     }
 
-    /**
-     * Makes another version of a projection live.
-     *
-     * <p>A switch commits a halt, and waits until the running instances have obeyed it. They would never see the halt
-     * inside one transaction, so the audit row follows the switch in a transaction of its own.
-     *
-     * @throws UnrecordedSwitchException if the version is live, but the audit row could not be written
-     */
-    public SwitchResult switchTo(String projection, Differences differences, Duration atMost)
-            throws UnrecordedSwitchException {
+    /** Makes another version of a projection live. */
+    public SwitchResult switchTo(String projection, Differences differences, Duration atMost) {
         var about = "projection " + projection + (differences == Differences.ACCEPTED ? ", differences accepted" : "");
         var action = new Action(who, "events switch", about, why);
-        var result = service.store().projections().switchTo(projection, differences, atMost);
-        try {
-            if (result instanceof SwitchResult.Switched) service.act(action, bound -> 1);
-        } catch (SQLException e) {
-            throw new UnrecordedSwitchException(projection, e);
-        }
-        return result;
+        return ((JoinedSwitch) service.store().projections())
+                .switchTo(projection, differences, atMost, transaction -> service.audit(transaction, action, 1));
     }
 
     private boolean changes(String what, String about, Service.Change change) throws SQLException {
         return service.act(new Action(who, what, about, why), change) > 0;
-    }
-
-    /** A switch has taken effect, but the audit trail lacks it. */
-    public static final class UnrecordedSwitchException extends Exception {
-
-        private static final long serialVersionUID = 1;
-
-        UnrecordedSwitchException(String projection, SQLException cause) {
-            super(
-                    projection + " is live, but the audit trail could not record the switch: "
-                            + DatabaseReason.of(cause),
-                    cause);
-        }
     }
 }
