@@ -32,6 +32,16 @@ class RequestThreadsTest {
     }
 
     @Test
+    void a_request_has_a_thread_that_a_slow_client_may_block_on_jdk_21() {
+        var thread = new CompletableFuture<Thread>();
+        try (var threads = new RequestThreads(1, Duration.ofDays(1))) {
+            threads.execute(() -> thread.complete(Thread.currentThread()));
+
+            assertThat(thread.join().isVirtual()).isFalse();
+        }
+    }
+
+    @Test
     void a_client_that_stalls_loses_its_connection() throws IOException {
         var loopback = InetAddress.getLoopbackAddress();
         var server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
