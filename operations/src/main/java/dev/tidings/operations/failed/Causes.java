@@ -3,6 +3,7 @@ package dev.tidings.operations.failed;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -67,6 +68,11 @@ public record Causes(List<Cause> list, @Nullable Long unreadFrom, boolean isCut)
             .replace("{listed}", String.valueOf(LISTED + 1));
 
     public static Causes of(Service service, UnhandledFilter filter) throws SQLException {
+        // The planner cannot see the limits, and would have the query compiled for longer than it runs.
+        return ByIndex.read(service, bound -> read(bound, filter));
+    }
+
+    private static Causes read(Service service, UnhandledFilter filter) throws SQLException {
         long beyond = service.query(BEYOND, row -> row.getLong(1)).stream()
                 .findFirst()
                 .orElse(0L);
