@@ -68,7 +68,7 @@ class DeadLetterPagesTest {
                 .dead(2, "mails", "Old")
                 .dead(1_500, "mails", "Flood")
                 .dead(3, "quiet", "Quiet")
-                .dead(30_000, "mails", "Flood")
+                .dead(10_000, "mails", "Flood")
                 .dead(1, "mails", "New");
         var viewer = console.viewer();
 
@@ -83,7 +83,7 @@ class DeadLetterPagesTest {
                                 .size()))
                 .containsExactly(1, 50, 3, 2);
         var search = viewer.page("failed?exception=Old");
-        assertThat(search.select(".pager").text()).contains("The search stopped after 30,000");
+        assertThat(search.select(".pager").text()).contains("The search stopped after 10,000");
         assertThat(viewer.click(search.expectFirst("a[rel=next]")).select("#letters-orders tbody tr"))
                 .hasSize(2);
         assertThat(viewer.json("api/v1/dead-letters/groups").path("complete").asBoolean())

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasStopped) {
 
-    public static final int SEARCHED = 30_000;
+    public static final int SEARCHED = Rows.COUNTED;
 
     /** Reads the letters in the order of their index, and ends as soon as the page is full. */
     private static final String OF_ALL = "select " + Rows.COLUMNS + """

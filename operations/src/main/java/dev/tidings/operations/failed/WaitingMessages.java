@@ -4,11 +4,13 @@ import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.internal.deadletter.UnhandledViews.RetriesStatus;
+import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ public record WaitingMessages(
         boolean isComplete) {
 
     /** The rows of each state that the large queues share. */
-    private static final int READ = 5_000;
+    private static final int READ = 2_000;
 
     private static final int LEAST_OF_A_QUEUE = 100;
 
@@ -46,18 +48,21 @@ public record WaitingMessages(
         with given (queues, share) as (values (?::text[], ?::int))
         select q.name, greatest(
                    (select count(*) from (select from {schema}.unhandled where state = 'RETRY' and queue = q.name
-                                           order by attempts > ended, due_at limit share) retries),
+                                           order by last_failure, id limit share) retries),
                    (select count(*) from (select from {schema}.unhandled where state = 'BEHIND' and queue = q.name
                                            order by subject, id limit share) behind)) as size
           from given, unnest(queues) q (name)""";
 
-    private static final String LIST =
-            SEEN + "select " + Rows.COLUMNS + " from seen where id > ? and {filter} order by id limit {limit}";
+    private static final String LIST = "select " + Rows.COLUMNS
+            + " from {schema}.unhandled where id = any(?) and state in ('RETRY', 'BEHIND') order by id";
 
-    /** As in the store: a message is stuck if it is the first of its subject, and overdue or behind nothing. */
+    /**
+     * Returns the counts and the numbers of the page, from one pass. As in the store, a message is stuck if it is the
+     * first of its subject, and overdue or behind nothing.
+     */
     private static final String STATUS = SEEN + """
         , judged as materialized (
-            select state, attempts > ended as has_begun, came_at,
+            select id, state, attempts > ended as has_begun, came_at,
                    (state = 'BEHIND' or due_at < now() - interval '1 minute') and (leads or not blocks or (
                        select before.id from {schema}.unhandled before
                         where before.queue = s.queue and before.subject = s.subject and before.blocks
@@ -67,12 +72,20 @@ public record WaitingMessages(
         select count(*) filter (where state = 'RETRY' and not has_begun), count(*) filter (where state = 'RETRY' and has_begun),
                count(*) filter (where state = 'BEHIND'), count(*) filter (where is_stuck),
                count(*) filter (where is_stuck and has_begun),
-               (extract(epoch from now() - min(came_at)) * 1000)::bigint
+               (extract(epoch from now() - min(came_at)) * 1000)::bigint,
+               array(select id from judged where id > ? order by id limit ?)
           from judged""";
 
     private record Size(String queue, int rows) {}
 
+    private record Seen(Retries.Status status, List<Long> ids) {}
+
     public static WaitingMessages of(Service service, UnhandledFilter filter, long after, int limit)
+            throws SQLException {
+        return ByIndex.read(service, bound -> read(bound, filter, after, limit));
+    }
+
+    private static WaitingMessages read(Service service, UnhandledFilter filter, long after, int limit)
             throws SQLException {
         var chosen = filter.queue();
         var all = chosen == null ? Rows.queues(service) : List.of(Condition.storable(chosen));
@@ -87,11 +100,16 @@ public record WaitingMessages(
                 && (large == 0 || sizes(service, queues, share + 1).stream().allMatch(size -> size.rows() <= share));
         var names = queues.toArray(String[]::new);
         var condition = new Condition(filter);
-        var list = condition.in(LIST).replace("{limit}", String.valueOf(limit + 1));
-        var found = service.query(list, Rows::waiting, condition.after(names, share, after));
-        var status = service.query(condition.in(STATUS), WaitingMessages::status, condition.after(names, share));
-        var next = found.size() > limit ? (Long) found.get(limit - 1).id() : null;
-        return new WaitingMessages(found.stream().limit(limit).toList(), status.getFirst(), next, isComplete);
+        var arguments = Stream.concat(Stream.of(condition.after(names, share)), Stream.of(after, limit + 1));
+        var seen = service.query(condition.in(STATUS), WaitingMessages::seen, arguments.toArray())
+                .getFirst();
+        var ids = seen.ids().stream().limit(limit).toArray(Long[]::new);
+        var list = ids.length == 0 ? List.<WaitingMessage>of() : service.query(LIST, Rows::waiting, (Object) ids);
+        return new WaitingMessages(list, seen.status(), seen.ids().size() > limit ? ids[limit - 1] : null, isComplete);
+    }
+
+    private static Seen seen(ResultSet row) throws SQLException {
+        return new Seen(status(row), List.of((Long[]) row.getArray(7).getArray()));
     }
 
     private static List<Size> sizes(Service service, List<String> queues, int upTo) throws SQLException {
