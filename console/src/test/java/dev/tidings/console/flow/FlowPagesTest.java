@@ -64,6 +64,16 @@ class FlowPagesTest {
     }
 
     @Test
+    void counts_go_on_beyond_the_rows_that_tell_the_age(TestConsole console) {
+        Rows.of(console, ORDERS).retries("mails.queue", 1_200).retries("quiet.queue", 3);
+
+        var page = settled(console.viewer(), "flow");
+
+        assertThat(page.select("tr[data-queue=mails.queue] td").eachText()).contains("1,200 oldest 3 min");
+        assertThat(page.select("tr[data-queue=quiet.queue] td").eachText()).contains("3 oldest 3 min");
+    }
+
+    @Test
     void a_late_queue_shows_the_age_that_its_instance_has_noted(TestConsole console) {
         Rows.of(console, ORDERS).consumes("mails.queue", "order.placed");
         console.database().execute("""

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toMap;
 import dev.tidings.Pauses.Pause;
 import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.flow.ServiceFlow.Backlogs;
 import dev.tidings.operations.flow.ServiceFlow.Binding;
@@ -31,7 +32,33 @@ public final class FlowTables {
         select array(select consumer from {schema}.inbox_consumer),
                (select count(*) from {schema}.outbox_relay where expires_at > clock_timestamp())""";
 
-    private static final String BACKLOGS = "select place, name, rows, waited from {schema}.backlogs(?)";
+    /** An age needs the rows themselves, a count only an index. So ages come from fewer rows. */
+    private static final int AGED = 1_000;
+
+    /** The conditions repeat those of the partial indexes. Only the sum of the stuck sagas is used. */
+    private static final String BACKLOGS =
+            """
+        with aged as materialized (select * from {schema}.backlogs({aged}))
+        select place, name, waited, case
+               when rows < {aged} then rows
+               when place = 'OUTBOX' then (select count(*) from (select from {schema}.outbox
+                    where given_up_at is null limit {bound}) r)
+               when place = 'RETRIES' then (select count(*) from (select from {schema}.unhandled
+                    where state = 'RETRY' and queue = a.name order by last_failure, id limit {bound}) r)
+               when place = 'BLOCKED' then (select count(*) from (select from {schema}.unhandled
+                    where state = 'BEHIND' and queue = a.name order by subject, id limit {bound}) r)
+               else (select count(*) from (select from {schema}.saga s
+                    where s.status in ('RUNNING', 'COMPENSATING', 'STUCK') and s.name = a.name
+                    order by s.version, s.id limit {bound}) r) end
+          from aged a where place in ('OUTBOX', 'RETRIES', 'BLOCKED', 'ACTIVE_SAGAS')
+        union all
+        select 'STUCK_SAGAS', '', max(waited),
+               (select count(*) from (select from {schema}.saga where status = 'STUCK' limit {bound}) r)
+          from aged where place = 'STUCK_SAGAS' having count(*) > 0
+        union all
+        select 'DEAD_LETTERS', queue, (extract(epoch from now() - min(last_failure)) * 1000)::bigint, count(*)
+          from (select queue, last_failure from {schema}.unhandled where state = 'DEAD' order by id limit {bound}) r
+         group by queue""".replace("{aged}", String.valueOf(AGED)).replace("{bound}", String.valueOf(Backlog.BOUND));
 
     /** Leaves the contracts out, because they are large. */
     private static final String ANNOUNCED =
@@ -60,7 +87,7 @@ public final class FlowTables {
 
     private FlowTables(Service service) throws SQLException {
         pauses = service.store().pauses().list().stream().collect(toMap(Pause::queue, pause -> pause));
-        counted = service.query(BACKLOGS, Counted::of, Backlog.BOUND);
+        counted = ByIndex.read(service, reading -> reading.query(BACKLOGS, Counted::of));
         announced = service.query(ANNOUNCED, Announced::of).stream().collect(groupingBy(Announced::queue));
     }
 
@@ -169,9 +196,9 @@ public final class FlowTables {
 
     private record Counted(String place, String name, Waiting waiting) {
         static Counted of(ResultSet row) throws SQLException {
-            long count = row.getLong(3);
+            long count = row.getLong(4);
             return new Counted(
-                    row.getString(1), row.getString(2), new Waiting(count, count >= Backlog.BOUND, age(row, 4)));
+                    row.getString(1), row.getString(2), new Waiting(count, count >= Backlog.BOUND, age(row, 3)));
         }
 
         boolean is(Place other) {
