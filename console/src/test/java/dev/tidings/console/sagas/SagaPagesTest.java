@@ -1,6 +1,7 @@
 package dev.tidings.console.sagas;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
@@ -10,8 +11,11 @@ import dev.tidings.EventType;
 import dev.tidings.ReplyType;
 import dev.tidings.Subscription;
 import dev.tidings.console.TestConsole;
+import dev.tidings.operations.saga.SagaCounts;
+import dev.tidings.operations.saga.SagaCounts.OfName;
 import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +61,19 @@ class SagaPagesTest {
                 .map(node -> node.expectFirst(".saga-name").text() + ": "
                         + node.expectFirst(".saga-detail").text().split(" · ", -1)[0])
                 .toList();
+    }
+
+    @Test
+    void running_sagas_are_counted_apart_from_other_unended_ones(TestConsole console) throws SQLException {
+        add(console, 1, 7, "order", "RUNNING");
+        add(console, 8, 10, "order", "COMPENSATING");
+        add(console, 11, 12, "order", "STUCK");
+        add(console, 13, 16, "refund", "RUNNING");
+        add(console, 17, 10_017, "refund", "STUCK");
+
+        assertThat(SagaCounts.of(console.service("orders")).names())
+                .extracting(OfName::running, OfName::compensating, OfName::stuck, OfName::hasMoreActive)
+                .containsExactly(tuple(7L, 3L, 2L, false), tuple(4L, 0L, 10_000L, true));
     }
 
     @Test

@@ -25,24 +25,43 @@ public record SagaCounts(List<OfName> names, boolean hasOlder) {
     /** The names of all sagas, as the column {@code value}. */
     public static final String NAMES = ByIndex.distinct("saga", "name", MOST_NAMES);
 
-    /** The conditions repeat those of the partial indexes. Ids rise, so the first of a version is its oldest saga. */
+    /**
+     * The conditions repeat those of the partial indexes. Ids rise, so the first of a version is its oldest saga. The
+     * running sagas are the unended ones beyond the number of the others, which an index tells without their rows. Only
+     * if those numbers have stopped, the rows are read.
+     */
     private static final String COUNTS = """
         with ended as materialized (
             select name, count(*) filter (where status = 'COMPLETED') as completed,
                    count(*) filter (where status = 'COMPENSATED') as compensated,
                    count(*) filter (where status = 'CANCELLED') as cancelled
               from (select name, status from {schema}.saga order by id desc limit {bound}) s group by name),
-        oldest as materialized (select name, min(begun_at) as begun_at from {definitions} d group by name)
-        select n.value as name, active.*, e.completed, e.compensated, e.cancelled, o.begun_at,
-               (select count(*) from (select from {schema}.saga
-                                       where name = n.value and status = 'STUCK' limit {bound}) s) as stuck,
+        oldest as materialized (select name, min(begun_at) as begun_at from {definitions} d group by name),
+        undoing as materialized (
+            select name, count(*) as sagas
+              from (select name from {schema}.saga
+                     where status in ('COMPENSATING', 'COMPENSATED', 'CANCELLED', 'STUCK') and status = 'COMPENSATING'
+                     limit {bound}) s group by name)
+        select n.value as name, active.*, e.completed, e.compensated, e.cancelled, o.begun_at, c.stuck,
                (select count(*) from (select from {schema}.saga
                                        where name = n.value and failures >= 3 limit {bound}) s) as failing
           from {names} n
-         cross join lateral (select count(*) as unended, count(*) filter (where status = 'RUNNING') as running,
-                                    count(*) filter (where status = 'COMPENSATING') as compensating
-                               from (select status from {schema}.saga
-                                      where name = n.value and {unended} order by version, id limit {bound}) s) active
+         cross join lateral (
+               select (select count(*) from (select from {schema}.saga
+                                              where name = n.value and status = 'STUCK' limit {bound}) s) as stuck,
+                      coalesce((select sagas from undoing where name = n.value), 0) as compensating,
+                      (select coalesce(sum(sagas), 0) from undoing) as all_compensating offset 0) c
+         cross join lateral (
+               select count(*) as running, c.compensating, count(*) = {bound} as has_more
+                 from (select from {schema}.saga where name = n.value and {unended}
+                        order by version, id offset c.stuck + c.compensating limit {bound}) s
+               having greatest(c.stuck, c.all_compensating) < {bound}
+               union all
+               select count(*) filter (where status = 'RUNNING'), count(*) filter (where status = 'COMPENSATING'),
+                      count(*) = {bound}
+                 from (select status from {schema}.saga where name = n.value and {unended}
+                        order by version, id limit {bound}) s
+               having greatest(c.stuck, c.all_compensating) = {bound}) active
           left join ended e on e.name = n.value
           left join oldest o on o.name = n.value""".replace("{names}", NAMES)
             .replace("{definitions}", SagaList.DEFINITIONS)
@@ -84,7 +103,7 @@ public record SagaCounts(List<OfName> names, boolean hasOlder) {
                             row.getLong("failing"),
                             row.getLong("running"),
                             row.getLong("compensating"),
-                            row.getLong("unended") == BOUND,
+                            row.getBoolean("has_more"),
                             row.getLong("completed"),
                             row.getLong("compensated"),
                             row.getLong("cancelled"),
