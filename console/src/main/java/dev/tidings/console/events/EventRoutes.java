@@ -61,7 +61,7 @@ public final class EventRoutes {
 
     private static Response index(Call call) {
         var query = streamsQuery(call, STREAMS);
-        var answers = call.ask(service -> new EventsPage.OfService(
+        var answers = call.askShared(service -> new EventsPage.OfService(
                 ProjectionReport.of(service), Streams.types(service), Streams.of(service, query)));
         return call.page("events/index.jte", new EventsPage(query, answers));
     }

@@ -51,9 +51,9 @@ public final class SagaRoutes {
         var name = call.optional("name");
         if (group == null)
             return call.page(
-                    "sagas/overview.jte", new OverviewPage(call.ask(service -> SagaOverview.of(service, name))));
+                    "sagas/overview.jte", new OverviewPage(call.askShared(service -> SagaOverview.of(service, name))));
         var query = query(call, group);
-        return call.page("sagas/list.jte", new ListPage(query, call.ask(service -> SagaList.of(service, query))));
+        return call.page("sagas/list.jte", new ListPage(query, call.askShared(service -> SagaList.of(service, query))));
     }
 
     static SagaList.Query query(Call call, SagaGroup group) {

@@ -156,6 +156,14 @@ public final class Call {
         }
     }
 
+    /**
+     * Does the same as {@link #ask} for a page that polls. All its tabs share an answer that is costly, so the question
+     * must depend on nothing but the address: not on the user.
+     */
+    public <T> Answers<T> askShared(Services.Question<T> question) {
+        return context.sharedAnswers().of(view.here(), view.isPoll(), () -> ask(question));
+    }
+
     /** Returns the row for the audit trail, with the user's name and the value {@code why}. */
     public Action action(String what, String about) {
         return new Action(user().name(), what, about, why());

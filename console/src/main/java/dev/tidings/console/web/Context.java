@@ -17,6 +17,7 @@ public final class Context implements AutoCloseable {
 
     private final Services services;
     private final InstantSource clock;
+    private final SharedAnswers sharedAnswers;
     private final SequencedMap<Class<?>, Object> parts = new LinkedHashMap<>();
     private final List<Runnable> afterActions = new CopyOnWriteArrayList<>();
 
@@ -24,6 +25,7 @@ public final class Context implements AutoCloseable {
     public Context(Services services, InstantSource clock) {
         this.services = services;
         this.clock = clock;
+        this.sharedAnswers = new SharedAnswers(clock);
     }
 
     public Services services() {
@@ -49,7 +51,12 @@ public final class Context implements AutoCloseable {
         afterActions.add(listener);
     }
 
+    SharedAnswers sharedAnswers() {
+        return sharedAnswers;
+    }
+
     void actionEnded() {
+        sharedAnswers.outdate();
         afterActions.forEach(Runnable::run);
     }
 

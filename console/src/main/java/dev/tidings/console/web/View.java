@@ -32,6 +32,11 @@ public final class View {
         return now;
     }
 
+    /** Returns whether an open page asks by itself. */
+    boolean isPoll() {
+        return request.header("HX-Request") != null;
+    }
+
     /** Returns whether the user has any role. Only error pages are shown to others. */
     public boolean mayView() {
         var user = request.user();
