@@ -13,6 +13,7 @@ import dev.tidings.benchmarks.scenario.Backlog;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.Both;
 import dev.tidings.benchmarks.scenario.Bystanders;
+import dev.tidings.benchmarks.scenario.ConsoleCost;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
 import dev.tidings.benchmarks.scenario.EventAppends;
@@ -102,7 +103,8 @@ public final class Bench implements Callable<Integer> {
             new Backlog(),
             new Drain(),
             new HeldSnapshot(),
-            new Bystanders());
+            new Bystanders(),
+            new ConsoleCost());
 
     private final List<Scenario> usual;
     private final List<Scenario> onRequest;
@@ -118,7 +120,7 @@ public final class Bench implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             description = "Time for one contender in one round; default 5. It is 10 for outbox, once, retry,"
-                    + " half-fails, saga and outbox-latency, 3 for event-cases and 60 for bystanders.")
+                    + " half-fails, saga and outbox-latency, 3 for event-cases, 20 for console and 60 for bystanders.")
     private @Nullable Double seconds;
 
     @Option(
@@ -148,6 +150,13 @@ public final class Bench implements Callable<Integer> {
             defaultValue = "0",
             description = "Keys of the last six days that the inbox has in the scenario once; default none.")
     private int keys;
+
+    @Option(
+            names = "--rows",
+            paramLabel = "N",
+            defaultValue = "" + BenchPlan.USUAL_ROWS,
+            description = "Rows in all tables together in the scenario console; default ${DEFAULT-VALUE}.")
+    private int rows;
 
     @Option(
             names = "--previous",
@@ -199,7 +208,7 @@ public final class Bench implements Callable<Integer> {
         lines.add("");
         lines.add("Scenarios that run by default:");
         for (var scenario : usual) lines.add(line(scenario.name(), scenario.description()));
-        lines.add("Scenarios that run only if named (from outbox to bystanders, with PostgreSQL):");
+        lines.add("Scenarios that run only if named (from outbox to console, with PostgreSQL):");
         for (var scenario : onRequest) lines.add(line(scenario.name(), scenario.description()));
         lines.add(line(PIECES, "cost of each step without a network, measured by JMH"));
         return lines.toArray(String[]::new);
@@ -231,13 +240,14 @@ public final class Bench implements Callable<Integer> {
     private BenchPlan plan(Scenario scenario) {
         try {
             return new BenchPlan(
-                    seconds == null ? scenario.usualSeconds() : seconds,
-                    rounds,
-                    backlog,
-                    heldSeconds,
-                    givenDatabase(),
-                    keys,
-                    previousClassPath());
+                            seconds == null ? scenario.usualSeconds() : seconds,
+                            rounds,
+                            backlog,
+                            heldSeconds,
+                            givenDatabase(),
+                            keys,
+                            previousClassPath())
+                    .withRows(rows);
         } catch (IllegalArgumentException e) {
             throw wrong("--" + e.getMessage());
         }

@@ -41,7 +41,7 @@ class BenchTest {
         var scenarios = """
             publish consume both latency waiting startup pieces outbox once events event-cases event-handling
             event-growth monitoring retry half-fails saga waiting-once outbox-latency backlog drain held-snapshot
-            bystanders""";
+            bystanders console""";
 
         assertThat(command.getCommandSpec().optionsMap())
                 .containsKeys(
@@ -49,6 +49,7 @@ class BenchTest {
                         "--rounds",
                         "--backlog",
                         "--held",
+                        "--rows",
                         "--database",
                         "--json",
                         "--plot",
@@ -105,6 +106,7 @@ class BenchTest {
         assertThat(execute("--seconds", "0")).isEqualTo(2);
         assertThat(execute("--seconds", "NaN")).isEqualTo(2);
         assertThat(execute("--seconds", "many")).isEqualTo(2);
+        assertThat(execute("--rows", "9")).isEqualTo(2);
         assertThat(execute("--fast")).isEqualTo(2);
         assertThat(execute("pieces", "--json", directory.resolve("x").toString()))
                 .isEqualTo(2);

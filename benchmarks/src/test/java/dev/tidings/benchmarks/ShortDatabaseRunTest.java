@@ -7,6 +7,7 @@ import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Backlog;
 import dev.tidings.benchmarks.scenario.BenchPlan;
+import dev.tidings.benchmarks.scenario.ConsoleCost;
 import dev.tidings.benchmarks.scenario.EventAppends;
 import dev.tidings.benchmarks.scenario.HeldSnapshot;
 import dev.tidings.benchmarks.scenario.Once;
@@ -113,6 +114,18 @@ class ShortDatabaseRunTest {
         assertThat(rounds(outcome)).extracting(Measurement::messages).containsExactly(10_000L, 10_000L, 10_000L);
         assertThat(rounds(outcome))
                 .allSatisfy(round -> assertThat(round.p50Nanos()).isPositive());
+    }
+
+    /** The scenario fails if a page lacks its data, or if the console ends. */
+    @Test
+    void each_page_of_the_console_has_its_data_and_tabs_poll_beside_handlers() throws Exception {
+        var outcomes = new ConsoleCost().run(new BenchPlan(0.5, 1).withRows(10_000));
+
+        assertThat(contenders(outcomes.getFirst())).contains("overview", "dead letters, deep", "a new sample");
+        assertThat(contenders(outcomes.getLast())).containsExactly("no tabs", "20 tabs");
+        assertThat(outcomes.getLast().explanation()).contains("-Xmx128m", "MB of heap");
+        assertThat(rounds(outcomes.getLast()))
+                .allSatisfy(round -> assertThat(round.messages()).isPositive());
     }
 
     private static ScenarioResult only(List<ScenarioResult> outcomes) {

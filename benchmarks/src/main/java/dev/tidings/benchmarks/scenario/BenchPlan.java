@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param database the database to use; null for a private one
  * @param keys number of keys that the inbox already has in the scenario once
  * @param previous class path of an earlier release to compare with; empty for none
+ * @param rows number of rows in the tables of the scenario console
  * @param mostWarmUp the most turns of one contender that do not count
  */
 public record BenchPlan(
@@ -22,10 +23,15 @@ public record BenchPlan(
         @Nullable Place database,
         int keys,
         String previous,
+        int rows,
         int mostWarmUp) {
 
     public static final int USUAL_BACKLOG = 1_000_000;
+    public static final int USUAL_ROWS = 5_000_000;
     public static final double USUAL_HELD_SECONDS = 120;
+
+    /** With fewer, some pages of the console would be empty. */
+    private static final int FEWEST_ROWS = 10_000;
 
     private static final int USUAL_MOST_WARM_UP = 10;
 
@@ -37,6 +43,8 @@ public record BenchPlan(
             throw new IllegalArgumentException("seconds must be more than 0: " + seconds);
         if (rounds < 1) throw new IllegalArgumentException("rounds must be at least 1: " + rounds);
         if (keys < 0) throw new IllegalArgumentException("keys must not be negative: " + keys);
+        if (rows < FEWEST_ROWS)
+            throw new IllegalArgumentException("rows must be at least " + FEWEST_ROWS + ": " + rows);
         if (backlog < 1) throw new IllegalArgumentException("backlog must be at least 1: " + backlog);
         if (!(heldSeconds > 0) || Double.isInfinite(heldSeconds))
             throw new IllegalArgumentException("held must be more than 0: " + heldSeconds);
@@ -50,7 +58,7 @@ public record BenchPlan(
             @Nullable Place database,
             int keys,
             String previous) {
-        this(seconds, rounds, backlog, heldSeconds, database, keys, previous, USUAL_MOST_WARM_UP);
+        this(seconds, rounds, backlog, heldSeconds, database, keys, previous, USUAL_ROWS, USUAL_MOST_WARM_UP);
     }
 
     public BenchPlan(double seconds, int rounds) {
@@ -63,6 +71,10 @@ public record BenchPlan(
 
     /** Returns this plan with a shorter warm-up, for a run whose figures nobody reads. */
     public BenchPlan warmedAtMost(int turns) {
-        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, previous, turns);
+        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, previous, rows, turns);
+    }
+
+    public BenchPlan withRows(int count) {
+        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, previous, count, mostWarmUp);
     }
 }

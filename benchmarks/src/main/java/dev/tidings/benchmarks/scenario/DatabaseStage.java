@@ -11,6 +11,7 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A PostgreSQL database with the tables of all contenders. */
 final class DatabaseStage implements AutoCloseable {
@@ -110,6 +111,7 @@ final class DatabaseStage implements AutoCloseable {
 
     private final DatabaseServer server;
     private final HikariDataSource pool;
+    private final List<String> schemas = new CopyOnWriteArrayList<>(SCHEMAS);
     private boolean closed; // guarded by this
 
     private DatabaseStage(DatabaseServer server) {
@@ -175,6 +177,18 @@ final class DatabaseStage implements AutoCloseable {
     String settings() throws SQLException, IOException {
         return "PostgreSQL " + text("show server_version") + ", fsync=" + text("show fsync") + ", synchronous_commit="
                 + text("show synchronous_commit") + ", jit=" + text("show jit") + "; " + server.disk();
+    }
+
+    /** Creates one more schema with Tidings' tables, which is dropped like the others. */
+    void migrate(String schema) throws SQLException {
+        if (text("select to_regnamespace('" + schema + "') is not null").equals("t"))
+            throw new BenchException("The given database already has a schema " + schema + ". Use one without it.");
+        schemas.add(schema);
+        execute(Migrations.script(schema));
+    }
+
+    boolean isPrivate() {
+        return !server.isShared();
     }
 
     Connection connection() throws SQLException {
@@ -280,9 +294,9 @@ final class DatabaseStage implements AutoCloseable {
         if (closed) return;
         closed = true;
         try {
-            if (server.isShared()) execute("drop schema if exists " + String.join(", ", SCHEMAS) + " cascade");
+            if (server.isShared()) execute("drop schema if exists " + String.join(", ", schemas) + " cascade");
         } catch (SQLException e) {
-            throw new IllegalStateException("these schemas are left in the database: " + SCHEMAS, e);
+            throw new IllegalStateException("these schemas are left in the database: " + schemas, e);
         } finally {
             leave();
         }

@@ -73,6 +73,10 @@ final class Stage implements AutoCloseable {
         return URI.create("amqp://" + RESTRICTED + ":" + RESTRICTED + "@127.0.0.1:" + node.port());
     }
 
+    void declare(String queue) throws IOException {
+        channel.queueDeclare(queue, true, false, false, QUORUM);
+    }
+
     void purge() throws IOException {
         channel.queuePurge(Load.QUEUE);
     }
