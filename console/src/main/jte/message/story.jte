@@ -27,7 +27,14 @@
       </p>
     `)
   @endif
-  @if(trace.isCut())
+  @if(!trace.crowds().isEmpty())
+    @template.ui.notice(tone = Tone.NEUTRAL, content = @`
+      <p id="others">
+        <strong>Many messages have the same correlation id.</strong> You see only those of your search, with the causes and effects that were found. For the others, open
+        @for(var each : trace.crowds()) <a class="mono" href="${view.link("message", "id", each)}">${each}</a>@endfor.
+      </p>
+    `)
+  @elseif(trace.isCut())
     @template.ui.notice(tone = Tone.WARNING, content = @`<strong>This id has more than one page can show.</strong> You see a part, mostly the newest. Search for the id of one message to see its story.`)
   @endif
   @if(trace.isEmpty() && model.outages().isEmpty())
@@ -49,7 +56,7 @@
         @for(var each : waiting)
           !{var message = each.fact().message();}
           <tr>
-            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">service ${each.schema()}</span></th>
+            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">${message.subject() == null ? "" : message.subject() + " · "}service ${each.schema()}</span></th>
             <td>@template.ui.badge(tone = StoryWords.tone(each.fact()), text = StoryWords.state(each.fact()))</td>
             <td class="wrap"><span class="mono">${StoryWords.place(message.destination())}</span>@if(message.why() != null)<span class="sub">${SagaWords.cut(message.why(), 300)}</span>@endif</td>
             <td>@template.ui.time(view = view, at = message.since())</td>

@@ -148,4 +148,31 @@ class MessagePageTest {
         assertThat(viewer.get("message?id=" + "x".repeat(1_001)).status()).isEqualTo(400);
         assertThat(viewer.page("message?id=+").text()).contains("What you can search for");
     }
+
+    @Test
+    void a_message_stands_out_among_the_many_of_its_request(TestConsole console) {
+        addLetters(console, "orders", 300, "'m-' || i", "'c-1'");
+        console.database().execute("update orders.unhandled set subject = 'user-' || id");
+        console.service("orders")
+                .store()
+                .history()
+                .add(List.of(
+                        entry(0, "placed", null, Event.PUBLISHED, 0),
+                        entry(1, "billed", "placed", Event.PUBLISHED, 0),
+                        entry(2, "mailed", "billed", Event.PUBLISHED, 0)));
+        var viewer = console.viewer();
+
+        for (var id : List.of("user-287", "m-287", "%23287"))
+            assertThat(viewer.page("message?id=" + id).select("#waiting tbody tr"))
+                    .as("the search for %s", id)
+                    .singleElement()
+                    .satisfies(row -> assertThat(row.text()).contains("user-287"));
+        var page = viewer.page("message?id=billed");
+        assertThat(page.select(".story h3").eachText()).containsExactly("order.placed", "order.billed", "order.mailed");
+        assertThat(page.select("#waiting")).isEmpty();
+        assertThat(viewer.click(page.expectFirst("#others a")).select("#waiting tbody tr"))
+                .hasSize(200);
+        assertThat(viewer.json("api/v1/message?id=billed").path("truncated").asBoolean())
+                .isTrue();
+    }
 }

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,6 +125,19 @@ public record Timeline(List<Message> messages) {
                 ended,
                 events,
                 waiting);
+    }
+
+    /** Returns only these messages, their effects, the others of their subjects, and the causes of all these. */
+    Timeline around(Set<String> ids) {
+        var subjects = new HashSet<String>();
+        for (var each : messages) if (ids.contains(each.id()) && each.subject() != null) subjects.add(each.subject());
+        var kept = new HashSet<>(ids);
+        for (var each : messages) if (kept.contains(each.cause())) kept.add(each.id());
+        for (var each : messages) if (subjects.contains(each.subject())) kept.add(each.id());
+        for (var each : messages.reversed())
+            if (kept.contains(each.id()) && each.cause() != null) kept.add(each.cause());
+        return new Timeline(
+                messages.stream().filter(each -> kept.contains(each.id())).toList());
     }
 
     /** Returns the time of the first event. The timeline must have a message. */

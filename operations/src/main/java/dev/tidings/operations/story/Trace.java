@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param streams the streams with this id or name
  * @param gaps where the search may have missed something
  * @param withoutHistory the services whose history is empty
+ * @param crowds the correlation ids of the messages that the timeline leaves out, because they would hide the sought ones
  * @param isCut whether the id has more messages or sagas than one result holds
  */
 public record Trace(
@@ -22,6 +23,7 @@ public record Trace(
         List<Told<Stream>> streams,
         List<Told<Gap>> gaps,
         List<String> withoutHistory,
+        List<String> crowds,
         boolean isCut) {
 
     /** A quick search reads so many rows of a table that has no index for the id. */

@@ -1,5 +1,7 @@
 package dev.tidings.operations.story;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.saga.SagaSummary;
@@ -37,6 +39,9 @@ public final class TraceSearch {
     /** Each of these ids costs one look-up for each queue and publisher. */
     private static final int MOST_MESSAGES = 300;
 
+    /** One request can publish hundreds of messages. Above so many, the others would hide the one that was sought. */
+    private static final int CROWD = 50;
+
     private final List<ServiceSearch> services = new ArrayList<>();
     private final BiConsumer<String, SQLException> failures;
     private final Set<Told<Entry>> history = new LinkedHashSet<>();
@@ -65,6 +70,7 @@ public final class TraceSearch {
         each(service -> add(service.name(), service.named(text)));
         search(Set.of(text));
         if (history.isEmpty() && waiting.isEmpty() && sagas.isEmpty()) search(leads());
+        var found = correlationsByMessage().keySet();
         var correlations = correlations();
         if (!correlations.isEmpty() && !correlations.equals(Set.of(text))) {
             history.removeIf(each -> !correlations.contains(correlation(each.fact())));
@@ -72,14 +78,20 @@ public final class TraceSearch {
         }
         var gaps = new ArrayList<Told<Gap>>();
         for (var service : services) gaps.addAll(told(service.name(), service.gaps()));
+        var whole = Timeline.of(List.copyOf(history), List.copyOf(waiting.values()));
+        boolean isCrowded = whole.messages().size() > CROWD && !found.isEmpty() && !correlations.equals(Set.of(text));
+        var timeline = isCrowded ? whole.around(found) : whole;
+        var omitted = correlationsByMessage();
+        for (var each : timeline.messages()) omitted.remove(each.id());
         return new Trace(
-                Timeline.of(List.copyOf(history), List.copyOf(waiting.values())),
+                timeline,
                 List.copyOf(sagas.values()),
                 letters,
                 streams,
                 gaps,
                 withoutHistory,
-                isCut);
+                omitted.values().stream().distinct().toList(),
+                isCut || !omitted.isEmpty());
     }
 
     /** Returns whether a service has recorded any history in the last week. */
@@ -144,6 +156,16 @@ public final class TraceSearch {
 
     private static void addBounded(Set<String> ids, @Nullable String id) {
         if (id != null && ids.size() < MOST_MESSAGES) ids.add(id);
+    }
+
+    private Map<String, String> correlationsByMessage() {
+        var all = new LinkedHashMap<String, String>();
+        for (var each : history) all.put(each.fact().messageId(), correlation(each.fact()));
+        for (var each : waiting.values()) {
+            var message = each.fact().message();
+            all.put(message.messageId(), requireNonNullElse(message.correlationId(), message.messageId()));
+        }
+        return all;
     }
 
     private record Seen(String correlation, Instant at) {}
