@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -65,6 +67,17 @@ public final class ApiEntry {
         this.status = status;
         this.example = Json.MAPPER.readTree(exampleJson);
         return this;
+    }
+
+    /** Refuses other names: without a misspelt filter or guard, an action would change more than its caller meant. */
+    void requireKnown(Set<String> names) {
+        var known =
+                Stream.concat(fields.stream(), query.stream()).map(Input::name).toList();
+        for (var name : names)
+            if (!known.contains(name) && !name.equals(View.TOKEN))
+                throw Refusal.badRequest(
+                        "This action has no field " + name + ". Nothing was changed.",
+                        "Its fields are: " + String.join(", ", known) + ".");
     }
 
     /** Names a refusal that is special to this route, such as 409. */

@@ -7,6 +7,7 @@ import dev.tidings.console.TestConsole;
 import dev.tidings.console.Visitor;
 import dev.tidings.operations.Action;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.UUID;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
@@ -164,5 +165,19 @@ class ActivityPagesTest {
             select 'mails.queue', 'DEAD', '/users', gen_random_uuid(), 'user.created', false, 5, 5, now(),
                    now() - interval '1 hour', 'handler-failed', 'no room', 'events', 'user.created', '{}', '{}'
               from generate_series(1, ?)""", many);
+    }
+
+    @Test
+    void a_misspelt_filter_of_a_script_is_refused_and_does_not_widen_its_choice(TestConsole console) {
+        dead(console, 3);
+        var job = "{\"service\": \"orders\", \"verb\": \"discard\", \"queue\": \"mails.queue\"%s}";
+
+        for (var reply : List.of(
+                console.operator().postJson("api/v1/jobs", job.formatted(", \"subjet\": \"user-1\"")),
+                console.operator().postJson("api/v1/jobs?subjet=user-1", job.formatted("")))) {
+            assertThat(reply.status()).isEqualTo(400);
+            assertThat(reply.text()).contains("subjet", "subject");
+        }
+        assertThat(console.database().count("select count(*) from orders.job")).isZero();
     }
 }
