@@ -61,7 +61,7 @@ class TroubleNotesTest {
         var cutOff = new ForwardingBroker(InMemoryBroker.create().connect()) {
             @Override
             public BrokerStatus status() {
-                return new BrokerStatus.Disconnected("no way to amqp://sailor:hush@sea");
+                return new BrokerStatus.Blocked("no way to amqp://sailor:hush@sea");
             }
         };
         try (var tidings = Tidings.builder()

@@ -65,9 +65,15 @@ public final class TroubleNotes {
 
     private final class Pass implements BackgroundTask.Pass {
 
+        private boolean isFirst = true;
+
+        /** Each instance is still connecting to the broker at its first pass, and that is no trouble. */
         @Override
         public Duration run() {
-            note(own.get());
+            note(own.get().stream()
+                    .filter(trouble -> !(isFirst && TroubleKind.BROKER_DISCONNECTED.is(trouble)))
+                    .toList());
+            isFirst = false;
             return EVERY;
         }
 
