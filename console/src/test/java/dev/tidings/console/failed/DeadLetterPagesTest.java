@@ -157,7 +157,11 @@ class DeadLetterPagesTest {
         assertThat(operator.submit(form, "why", "sent by hand").notice()).contains("Discarded dead letter 1");
 
         assertThat(rows.states()).containsExactly("DISCARDED", "RETRY", "BEHIND");
-        assertThat(rows.audit()).containsExactly("operator | dlq discard | number 1, queue mails | sent by hand | 1");
+        assertThat(rows.audit())
+                .singleElement()
+                .asString()
+                .startsWith("operator | dlq discard | number 1, queue mails, message ")
+                .endsWith(" | sent by hand | 1");
         assertThat(operator.page("failed/discarded").select("tbody").text()).contains("sent by hand");
         assertThat(operator.submit(page.expectFirst("#replay-form")).status()).isEqualTo(409);
     }

@@ -52,7 +52,10 @@ class EditAndReplayTest {
         assertThat(replies.get(loser).html().select("textarea").text()).isEqualTo(texts.get(loser));
         assertThat(rows.edited()).containsExactly(texts.get(1 - loser));
         assertThat(rows.audit())
-                .containsExactly("operator | dlq replay | number 1, queue mails, with an edited body |  | 1");
+                .singleElement()
+                .asString()
+                .matches(
+                        "\\Qoperator | dlq replay | number 1, queue mails, message \\E\\S{36}\\Q, with an edited body |  | 1");
     }
 
     @Test

@@ -80,8 +80,10 @@ public final class LetterActions {
         return !bound.query(LOCK, row -> true, id, version).isEmpty();
     }
 
+    /** Names the message too, because the number leads nowhere once the letter has taken effect. */
     private static String about(Letter letter) {
-        return "number " + letter.facts().id() + ", queue "
-                + letter.facts().message().queue();
+        var message = letter.facts().message();
+        return "number " + letter.facts().id() + ", queue " + message.queue()
+                + (message.id() == null ? "" : ", message " + message.id());
     }
 }
