@@ -21,7 +21,7 @@
       @template.ui.stat(label = "Runners", value = Formats.number(projection.runners().size()), tone = projection.isStopped() ? Tone.WARNING : Tone.NEUTRAL, hint = "for " + Formats.plural(status.shards().size(), "shard"))
     </div>
     @if(projection.parked() > 0)
-      @template.ui.card(title = "Parked streams", id = "parked", hint = "The read model lacks the failed event of each, and all later ones. Fix the cause, then retry.", actions = @`
+      @template.ui.card(title = "Parked streams", id = "parked", hint = "The read model lacks the failed event of each, and all later ones. Fix the cause, then retry. A stream that fails again stays in this list.", actions = @`
         @template.ui.confirm(view = view, id = "retry-all", action = "events/retry", button = "Retry all", style = "primary small", title = "Retry " + Formats.count(projection.parked(), ProjectionReport.BOUND) + (projection.parked() == 1 ? " parked stream?" : " parked streams?"), content = @`
           <p>${status.name()} handles each stream again, from the event that failed. It parks a stream again if the event still fails.</p>
           @template.ui.hidden(name = "service", value = model.service())

@@ -12,7 +12,7 @@
       actions = @`<a class="button" href="${view.link("message", "id", saga.correlationId())}">@template.ui.icon(name = "message") Its messages</a>`)
     @if(saga.status() == SagaStatus.STUCK)
       @template.ui.notice(tone = Tone.ERROR, content = @`
-        <p><strong>Stuck@if(!saga.current().isEmpty()) ${saga.current().getFirst().undoes() ? "while" : "at"} ${SagaWords.current(saga)}@endif.</strong> It waits for a person, or for a late reply.</p>
+        <p><strong>Stuck@if(!saga.current().isEmpty()) ${saga.current().getFirst().undoes() ? "while" : "at"} ${SagaWords.current(saga)}@endif.</strong> It waits for a person, or for a late reply. It last changed @template.ui.time(view = view, at = saga.changed()).</p>
         @if(saga.reason() != null)<p>Reason: ${saga.reason()}</p>@endif
       `)
     @elseif(saga.reason() != null)
