@@ -20,8 +20,8 @@ record StalledJobs(Tables tables) implements Check {
                         "",
                         about(),
                         "bulk jobs that do not continue: " + jobs.count() + ", because: " + jobs.why(),
-                        "Open the page Activity of the console. It runs the jobs, and says why one has stopped."
-                                + " Continue or cancel it there."))
+                        "Jobs run only while a console runs. Its page Activity says why a job stands still."
+                                + " Continue or cancel the job there."))
                 .toList();
     }
 }
