@@ -33,7 +33,7 @@ class DeadLetterPagesTest {
                         + "&exception=java.io.IOException&verb=replay");
         var first = operator.click(causes.get(1).expectFirst("th a"));
         var chosen = operator.submit(first.expectFirst("#chosen-orders"), "verb", "discard", "id", 58, "id", 60);
-        assertThat(chosen.ok().html().select("main").text()).contains("numbers 58 60");
+        assertThat(chosen.ok().html().select("main").text()).contains("numbers 58, 60");
         var all = operator.click(causes.get(1).expectFirst("a:contains(Replay all)"));
         assertThat(operator.submit(all.expectFirst("#count-form"))
                         .ok()
