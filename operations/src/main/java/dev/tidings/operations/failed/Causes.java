@@ -29,7 +29,7 @@ public record Causes(List<Cause> list, @Nullable Long unreadFrom, boolean isCut)
 
     /** The number of the first letter beyond the newest ones, if there is one. */
     private static final String BEYOND = """
-        select id from {schema}.unhandled where state = 'DEAD' order by id desc offset %d limit 1""".formatted(NEWEST);
+        select id from {schema}.unhandled where state = 'DEAD' order by id desc offset %s limit 1""".formatted(NEWEST);
 
     private static final String COLUMNS = "id, queue, type, subject, reason, exception, came_at, last_failure";
 

@@ -20,8 +20,8 @@ public record HeldOutbox(
 
     /** Each part follows its own index. The index of held rows has the given-up ones, too. */
     private static final String SEEN = """
-        with given_up as (select * from {schema}.outbox where given_up_at is not null order by given_up_at limit %1$d),
-        held as (select * from {schema}.outbox where held_until is not null order by lane + 0, held_until, id limit %1$d)
+        with given_up as (select * from {schema}.outbox where given_up_at is not null order by given_up_at limit %1$s),
+        held as (select * from {schema}.outbox where held_until is not null order by lane + 0, held_until, id limit %1$s)
         """.formatted(Rows.COUNTED);
 
     private static final String COUNT = SEEN + """

@@ -31,9 +31,9 @@ public record Letter(DeadLetter facts, long version) {
     /** substring reads only the first chunks of a large value, and octet_length none. */
     private static final String CONTENT =
             "select " + Rows.COLUMNS + ", " + VERSION + """
-         as version, properties, left(stack, %1$d) as stack,
-        substring(body from 1 for %1$d) as body, octet_length(body) as body_size,
-        substring(edited_body from 1 for %1$d) as edited, octet_length(edited_body) as edited_size
+         as version, properties, left(stack, %1$s) as stack,
+        substring(body from 1 for %1$s) as body, octet_length(body) as body_size,
+        substring(edited_body from 1 for %1$s) as edited, octet_length(edited_body) as edited_size
         """.formatted(BodyPreview.LONGEST) + WHERE;
 
     private static final String SLICE = "select substring({column} from ? for ?)" + WHERE + " and " + VERSION + " = ?";

@@ -20,20 +20,20 @@ public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasSto
     /** Reads the letters in the order of their index, and ends as soon as the page is full. */
     private static final String OF_ALL = "select " + Rows.COLUMNS + """
           from (select * from {schema}.unhandled where state = '{state}' and id {beyond} ?
-                 order by id {direction} limit %d) searched
+                 order by id {direction} limit %s) searched
          where {filter} order by id {direction} limit {limit}""".formatted(SEARCHED);
 
     private static final String LAST_SEARCHED = """
         select id from {schema}.unhandled where state = '{state}' and id {beyond} ?
-         order by id {direction} offset %d limit 2""".formatted(SEARCHED - 1);
+         order by id {direction} offset %s limit 2""".formatted(SEARCHED - 1);
 
     /** Reads a small queue through the unique index. So its letters are found behind a flood in another queue. */
     private static final String OF_QUEUE = "select " + Rows.COLUMNS + """
-          from (select * from {schema}.unhandled where queue = ? order by source, message_id limit %d) searched
+          from (select * from {schema}.unhandled where queue = ? order by source, message_id limit %s) searched
          where state = '{state}' and id {beyond} ? and {filter} order by id {direction} limit {limit}""".formatted(Rows.COUNTED);
 
     private static final String BEYOND_SMALL = """
-        select from {schema}.unhandled where queue = ? order by source, message_id offset %d limit 1""".formatted(Rows.COUNTED - 1);
+        select from {schema}.unhandled where queue = ? order by source, message_id offset %s limit 1""".formatted(Rows.COUNTED - 1);
 
     /**
      * The place and the size of a page.

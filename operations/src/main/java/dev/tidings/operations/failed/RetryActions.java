@@ -17,7 +17,7 @@ import java.util.function.ToIntBiFunction;
 public final class RetryActions {
 
     private static final String STEP = """
-        select id from {schema}.unhandled where state = 'RETRY' and id > ? and {filter} order by id limit %d""".formatted(Rows.COUNTED);
+        select id from {schema}.unhandled where state = 'RETRY' and id > ? and {filter} order by id limit %s""".formatted(Rows.COUNTED);
 
     private final Service service;
     private final String who;
