@@ -2,13 +2,18 @@ package dev.tidings.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.EventType;
+import dev.tidings.contracts.ContractFolder;
+import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
+import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The database has the schemas mail, with the dead letters 1 and 2, and stock, with 1. Each has one retry. */
 @ExtendWith(Parts.Extension.class)
@@ -126,6 +131,25 @@ class SeveralSchemasTest {
             assertThat(exported.out().lines()).hasSize(3);
             assertThat(exported.err()).contains("Schema old is left out");
             assertThat(exported.exitCode()).isEqualTo(3);
+        } finally {
+            execute("drop schema old cascade");
+        }
+    }
+
+    @EventType("bell.rung")
+    record BellRung(String tower) {}
+
+    @Test
+    void a_schema_of_an_earlier_release_is_named_and_never_counts_as_fine(@TempDir Path folder) throws SQLException {
+        ContractFolder.at(folder).acknowledge(CloudEventsJson.format(), BellRung.class);
+        execute("create schema old; create table old.outbox_lane ()");
+        try {
+            var asked = operator.run("contracts", "can-publish", folder.toString(), "bell.rung", "1.0.0");
+
+            assertThat(asked.out()).containsPattern("old .* unknown +its schema lacks tables");
+            assertThat(asked.exitCode()).isEqualTo(3);
+            assertThat(operator.run("explain", "4711").err()).contains("Schema old is left out");
+            assertThat(operator.run("contracts", "retire", "old.queue").err()).contains("Schema old is left out");
         } finally {
             execute("drop schema old cascade");
         }

@@ -46,6 +46,8 @@ public final class Store {
     /** Null unless the verb covers several schemas. */
     private @Nullable SeveralSchemas several;
 
+    private List<String> leftOut = List.of();
+
     public Store(EnvironmentVariables environment) {
         this.environment = environment;
     }
@@ -164,10 +166,7 @@ public final class Store {
                     .filter(service -> service.store().missingTables().isEmpty())
                     .toList();
             if (whole.isEmpty()) return lacksAll(address, stores(all));
-            for (var service : all)
-                if (!whole.contains(service))
-                    complain("Schema " + service.name() + " is left out, because it lacks tables. --schema "
-                            + service.name() + " names them.");
+            leaveOut(all, whole);
             several = new SeveralSchemas(whole.size() == all.size());
             return run(stores -> work.on(whole), stores(whole));
         });
@@ -220,12 +219,26 @@ public final class Store {
             var whole = all.stream()
                     .filter(service -> service.store().missingTables().isEmpty())
                     .toList();
-            if (!whole.isEmpty()) return run(stores -> work.on(whole), stores(whole));
+            if (!whole.isEmpty()) {
+                leaveOut(all, whole);
+                return run(stores -> work.on(whole), stores(whole));
+            }
             var stores = stores(all);
             return schema == null
                     ? lacksAll(address, stores)
                     : lacks(stores.getFirst(), stores.getFirst().missingTables(), database, address);
         });
+    }
+
+    private void leaveOut(List<Service> all, List<Service> whole) {
+        leftOut = names(all.stream().filter(service -> !whole.contains(service)).toList());
+        for (var name : leftOut)
+            complain("Schema " + name + " is left out, because it lacks tables. --schema " + name + " names them.");
+    }
+
+    /** Returns the schemas that the verb does not cover, because they lack tables. */
+    public List<String> leftOut() {
+        return leftOut;
     }
 
     /** Runs the work. If it needs a column or function that old tables lack, names their update. */

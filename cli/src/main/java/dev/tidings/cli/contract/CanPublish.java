@@ -80,7 +80,8 @@ final class CanPublish implements Callable<Integer> {
             store.complain("→ " + e.remedy());
             return Exit.FAILED;
         }
-        return store.withAll(stores -> answer(Subscribers.of(wanted, versions, stores, bound), versions, stores));
+        return store.withAll(
+                stores -> answer(Subscribers.of(wanted, versions, stores, store.leftOut(), bound), versions, stores));
     }
 
     /** @return null without {@code --management} */

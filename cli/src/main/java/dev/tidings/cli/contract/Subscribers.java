@@ -62,10 +62,15 @@ final class Subscribers {
 
     /**
      * @param versions all accepted contracts of the type
+     * @param unread the schemas that lack tables, such as those of an earlier release
      * @param bound the queues that get the messages; null without the management plug-in
      */
     static Subscribers of(
-            Contract published, List<Contract> versions, List<StoreInspection> stores, @Nullable Set<String> bound) {
+            Contract published,
+            List<Contract> versions,
+            List<StoreInspection> stores,
+            List<String> unread,
+            @Nullable Set<String> bound) {
         var perhapsOutdated = new TreeSet<String>();
         var all = new ArrayList<Subscriber>();
         for (var store : stores) {
@@ -81,6 +86,9 @@ final class Subscribers {
             }
             if (bound == null && announcements.isEmpty()) addSilent(all, store);
         }
+        for (var schema : unread)
+            all.add(new Subscriber(
+                    NOBODY, schema, NOBODY, new Readability.Unknown("its schema lacks tables, so it was not read")));
         if (bound != null) addUnknown(all, bound);
         all.sort(comparing(Subscriber::queue).thenComparing(Subscriber::service).thenComparing(Subscriber::reads));
         return new Subscribers(all.stream().distinct().toList(), perhapsOutdated);

@@ -39,8 +39,10 @@ class SubscribersTest {
                                 "urn:shop", "prices.cache", type.name(), type.version(), reads, Instant.now())));
         var stores = List.of(StoreInspection.of(parts.dataSource(), schema));
 
-        var announced = Subscribers.of(contract, List.of(contract), stores, Set.of("prices.cache.tmp-0123456789"));
-        var silent = Subscribers.of(contract, List.of(contract), stores, Set.of("other.cache.tmp-0123456789"));
+        var announced =
+                Subscribers.of(contract, List.of(contract), stores, List.of(), Set.of("prices.cache.tmp-0123456789"));
+        var silent =
+                Subscribers.of(contract, List.of(contract), stores, List.of(), Set.of("other.cache.tmp-0123456789"));
 
         assertThat(announced.areFine()).isTrue();
         assertThat(silent.areFine()).isFalse();
