@@ -80,6 +80,19 @@ public final class ApiEntry {
                         "Its fields are: " + String.join(", ", known) + ".");
     }
 
+    /** Refuses a value that the action would ignore, such as a script's empty variable. JSON's null means absent. */
+    void requireUsable(Map<String, List<String>> values, JsonNode body) {
+        for (var field : fields) {
+            var name = field.name();
+            var texts = values.get(name);
+            if (texts == null || name.equals("why") || body.path(name).isNull()) continue;
+            if (texts.isEmpty() || texts.contains(""))
+                throw Refusal.badRequest("The value of " + name + " is empty.", "Give one, or leave the field out.");
+            if (texts.size() > 1 && !field.type().equals("array"))
+                throw Refusal.badRequest("The field " + name + " takes one value.", "Send a request for each.");
+        }
+    }
+
     /** Names a refusal that is special to this route, such as 409. */
     public ApiEntry refuses(int status, String when) {
         refusals.put(status, when);

@@ -140,7 +140,11 @@ public final class Site {
                     : Parameters.ofQuery(body(request, "application/x-www-form-urlencoded"));
             if (!Origins.isScript(request)) requireToken(user, sent.getOrDefault(View.TOKEN, List.of()));
             values.putAll(sent);
-            if (route.api() != null) route.api().requireKnown(values.keySet());
+            var entry = route.api();
+            if (entry != null) {
+                entry.requireKnown(values.keySet());
+                entry.requireUsable(values, json);
+            }
         }
         variables.forEach((name, value) -> values.put(name, List.of(value)));
         try {

@@ -42,6 +42,24 @@ class WaitingPagesTest {
     }
 
     @Test
+    void a_condition_that_the_api_would_ignore_is_refused(TestConsole console) {
+        var rows = new FailedRows(console).retries(1, "mails").retries(1, "bills");
+        var operator = console.operator();
+        var start = "{\"all\": true, \"why\": \"test\", ";
+
+        for (var condition : List.of(
+                "\"queueName\": \"mails\"", "\"queue\": \"\"", "\"numbers\": []", "\"queue\": [\"mails\", \"bills\"]"))
+            assertThat(operator.postJson("api/v1/retries/orders/cancel", start + condition + "}")
+                            .status())
+                    .as(condition)
+                    .isEqualTo(400);
+        operator.postJson("api/v1/retries/orders/cancel", start + "\"queue\": \"mails\", \"type\": null}")
+                .ok();
+
+        assertThat(rows.states()).containsExactly("DEAD", "RETRY");
+    }
+
+    @Test
     void the_api_counts_retries_as_the_command_line_does(TestConsole console) {
         new FailedRows(console)
                 .retries(6, "mails")
