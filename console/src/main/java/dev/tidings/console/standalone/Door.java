@@ -33,15 +33,12 @@ final class Door {
     private final Settings settings;
     private final InstantSource clock;
     private final Logins logins;
-    private final String cookie;
     private Instant nextPrint = Instant.MIN;
 
     Door(Settings settings, InstantSource clock) {
         this.settings = settings;
         this.clock = clock;
         this.logins = new Logins(clock);
-        // Browsers share cookies between the ports of a host.
-        this.cookie = "tidings-" + Logins.digest(settings.address().toString()).substring(0, 8);
     }
 
     URI link(String name, Role role) {
@@ -51,7 +48,7 @@ final class Door {
     void addTo(Routes routes) {
         routes.action("logout", Role.VIEWER, call -> {
             logins.end(call.user().secret());
-            return call.redirect("").header("Set-Cookie", cookie("", Duration.ZERO));
+            return call.redirect("");
         });
         routes.apiPost("login-links", Role.VIEWER, "Creates a login link. Only the token may do this.", this::invite)
                 .requiredField("name", "string", "The person's name, for the audit trail.")
@@ -87,6 +84,8 @@ final class Door {
         var request = identified(anonymous);
         if (request.path().equals("login")) return login(site, request);
         var response = site.answer(request);
+        if (request.path().equals("logout") && response.status() == 303)
+            return response.header("Set-Cookie", cookie(request, "", Duration.ZERO));
         if (response.status() != 401) return response;
         if (!request.isApi()) return loginPage(site, request, Occasion.NO_SESSION);
         var remedy = "Start the console with TIDINGS_CONSOLE_TOKEN, and send it as Authorization: Bearer TOKEN.";
@@ -113,7 +112,7 @@ final class Door {
         if (!isScript) headers.remove("Authorization"); // that of a proxy must not replace the form's token
         var user = isScript && authorization != null
                 ? script(authorization.substring(BEARER.length()).strip())
-                : session(request.header("Cookie"));
+                : session(request);
         return new Request(request.method(), request.path(), request.query(), headers, request.body(), user, Map.of());
     }
 
@@ -123,8 +122,10 @@ final class Door {
         return new User(SCRIPT, settings.role(), token);
     }
 
-    private @Nullable User session(@Nullable String cookies) {
+    private @Nullable User session(Request request) {
+        var cookies = request.header("Cookie");
         if (cookies == null) return null;
+        var cookie = cookieName(request);
         for (var pair : cookies.split(";", -1)) {
             var both = pair.strip().replace("\"", "").split("=", 2); // the JDK's client quotes the value
             var user = both.length == 2 && both[0].equals(cookie) ? logins.user(both[1]) : null;
@@ -138,7 +139,7 @@ final class Door {
         boolean hasKey = request.method().equals("GET") && request.query().startsWith("key=");
         var secret = hasKey ? logins.redeem(request.query().substring("key=".length())) : null;
         var overview = Site.finish(request, Response.redirect("./"));
-        if (secret != null) return overview.header("Set-Cookie", cookie(secret, Logins.SESSION_LIFE));
+        if (secret != null) return overview.header("Set-Cookie", cookie(request, secret, Logins.SESSION_LIFE));
         if (request.user() != null) return overview;
         return loginPage(site, request, hasKey ? Occasion.LINK_USED : Occasion.NO_SESSION);
     }
@@ -167,8 +168,15 @@ final class Door {
      * Lax, so that a link in a chat opens its page. Without a path, the browser takes the directory of the login,
      * which is the console's root under any prefix.
      */
-    private String cookie(String value, Duration life) {
-        return cookie + "=" + value + "; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax"
+    private String cookie(Request request, String value, Duration life) {
+        return cookieName(request) + "=" + value + "; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax"
                 + ("https".equals(settings.address().getScheme()) ? "; Secure" : "");
+    }
+
+    /** Browsers share cookies between the ports of a host. Through tunnels, only Host tells two consoles apart. */
+    private String cookieName(Request request) {
+        return "tidings-"
+                + Logins.digest(settings.address() + " " + request.header("Host"))
+                        .substring(0, 8);
     }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -137,6 +138,27 @@ class LoginTest {
         for (var host : List.of("console.invalid", "127.0.0.1.invalid:3000", "localhost@console.invalid"))
             assertThat(raw(console, target, host)).startsWith("HTTP/1.1 403").contains("--public-url");
         assertThat(raw(console, target, "localhost:3000")).startsWith("HTTP/1.1 303");
+    }
+
+    @Test
+    void two_consoles_with_one_address_have_different_cookies_through_their_tunnels() throws IOException {
+        var address = URI.create("http://127.0.0.1:3000/");
+        try (var one = StandaloneConsole.on(Services.builder().build())
+                        .port(0)
+                        .publicAddress(address)
+                        .start();
+                var other = StandaloneConsole.on(Services.builder().build())
+                        .port(0)
+                        .publicAddress(address)
+                        .start()) {
+            var names = Stream.of(one, other).map(console -> {
+                var tunnel = new Visitor(URI.create("http://127.0.0.1:" + console.port() + "/"));
+                var login = tunnel.request("login?" + console.loginLink().getRawQuery());
+                return tunnel.send(login).header("Set-Cookie").split("=", 2)[0];
+            });
+
+            assertThat(names).doesNotHaveDuplicates();
+        }
     }
 
     @Test
