@@ -53,6 +53,19 @@ class DeadLetterPagesTest {
     }
 
     @Test
+    void a_cause_with_an_empty_type_offers_no_action_that_covers_other_types(TestConsole console) {
+        new FailedRows(console).dead(3, "mails", "java.io.IOException").set("type = '' where id = 1");
+
+        assertThat(console.operator()
+                        .page("failed")
+                        .select("#causes a:contains(Discard all)")
+                        .eachAttr("href"))
+                .singleElement()
+                .asString()
+                .contains("type=user.created");
+    }
+
+    @Test
     void a_cause_whose_filter_selects_another_one_has_no_bulk_action(TestConsole console) {
         new FailedRows(console).dead(2, "mails", "java.io.IOException").set("exception = null where id = 1");
 

@@ -25,11 +25,11 @@ public record Cause(
         long latest)
         implements DeadLetterGroup {
 
-    /** Returns whether a filter for this cause selects the other one, too. A filter cannot ask for a missing value. */
+    /** Returns whether a filter for this cause selects the other one, too. No link asks for a missing or empty value. */
     boolean covers(Cause other) {
         return queue.equals(other.queue)
                 && reason.equals(other.reason)
-                && (type == null || type.equals(other.type))
+                && (type == null || type.isEmpty() || type.equals(other.type))
                 && (exception == null
                         || exception.equals(other.exception)
                         || (!exception.contains(".")
