@@ -52,8 +52,18 @@ public final class MessageRoutes {
         return call.page("message/story.jte", search(call));
     }
 
+    /** A pasted id often has spaces at its ends. But a subject or a key may have them too, so the exact text wins. */
     private static StoryPage search(Call call) {
-        var id = call.text("id").strip();
+        var text = call.text("id");
+        var id = text.strip();
+        if (!id.isEmpty() && !id.equals(text) && text.length() <= TraceSearch.LONGEST_TEXT) {
+            var exact = search(call, text);
+            if (!exact.trace().isEmpty()) return exact;
+        }
+        return search(call, id);
+    }
+
+    private static StoryPage search(Call call, String id) {
         if (id.isEmpty() || id.length() > TraceSearch.LONGEST_TEXT)
             throw Refusal.badRequest(
                     "An id has 1 to " + TraceSearch.LONGEST_TEXT + " characters.",

@@ -87,6 +87,14 @@ class MessagePageTest {
     }
 
     @Test
+    void an_id_that_ends_with_a_space_is_found(TestConsole console) {
+        addLetters(console, "orders", 1, "'4711 '", "null");
+
+        assertThat(console.viewer().page("message?id=4711+").select(".story-message"))
+                .hasSize(1);
+    }
+
+    @Test
     void a_quick_search_says_where_it_stopped_and_a_full_one_finds_the_rest(TestConsole console) {
         addLetters(console, "orders", 2_100, "'m-' || i", "'c-' || i");
         console.service("orders").store().history().add(List.of(entry(0, "m-1", null, Event.DEAD_LETTER, 3)));
