@@ -46,7 +46,9 @@ public final class FlowRoutes {
         });
         routes.action("flow/queue/resume", Role.OPERATOR, call -> {
             resume(call);
-            return call.done(pageOf(call), "Resumed the queue. All instances continue within five seconds. Until then, it has no consumer.");
+            return call.done(
+                    pageOf(call),
+                    "Resumed the queue. All instances continue within five seconds. Until then, it has no consumer.");
         });
         addApi(routes, sampled);
     }
