@@ -26,7 +26,9 @@ class SiteTest {
                 Json.object().put("service", call.service().name()).put("number", call.number("number")));
         var routes = console.routes();
         routes.page("echo/{service}/{number}", Role.VIEWER, echo);
-        routes.apiPost("echo/{service}", Role.OPERATOR, "Repeats.", echo);
+        routes.apiPost("echo/{service}", Role.OPERATOR, "Repeats.", echo)
+                .field("service", "string", "The path outranks it.")
+                .field("number", "integer", "Any number.");
         routes.page(
                 "echo/{service}/file", Role.VIEWER, call -> Response.download("a\"\r\n.html", SAID.getBytes(UTF_8)));
         routes.page("plain", Role.VIEWER, call -> call.page("error.jte", Refusal.notFound("", "")));
