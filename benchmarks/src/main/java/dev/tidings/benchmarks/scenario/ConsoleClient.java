@@ -50,19 +50,20 @@ final class ConsoleClient {
                 JsonMapper.shared().readTree(body(request)).path("link").asString());
     }
 
-    /** Returns when the page has its data. While it waits for a sample, it asks again. */
+    /** Returns when the page has its data. Until then it asks again, because a sample may be under way. */
     void load(ConsolePage page) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + Load.PATIENCE.toNanos();
-        while (isWaiting(get(page, false))) {
-            if (System.nanoTime() > deadline) throw new BenchException("The page " + page.name() + " gets no sample.");
+        for (var html = get(page, false); isWaiting(html) || !hasData(page, html); html = get(page, false)) {
+            if (System.nanoTime() > deadline) throw withoutData(page, html);
             Thread.sleep(20);
         }
     }
 
     /** Refreshes an open page, and returns the time after which the page would do so again. */
     Duration poll(ConsolePage page) throws IOException {
-        return interval(get(page, true))
-                .orElseThrow(() -> new BenchException("The page " + page.name() + " does not poll."));
+        var html = get(page, true);
+        if (!isWaiting(html) && !hasData(page, html)) throw withoutData(page, html);
+        return interval(html).orElseThrow(() -> new BenchException("The page " + page.name() + " does not poll."));
     }
 
     private String get(ConsolePage page, boolean isPoll) throws IOException {
@@ -70,12 +71,16 @@ final class ConsoleClient {
         request.setRequestProperty("Cookie", cookie);
         request.setRequestProperty("Accept-Encoding", "gzip");
         if (isPoll) request.setRequestProperty("HX-Request", "true");
-        var html = body(request);
-        if (html.contains("No data from") || html.contains("cannot be checked"))
-            throw new BenchException("The page " + page.name() + " shows an outage:\n" + html);
-        if (!html.replace("<wbr>", "").contains(page.proof()) && !isWaiting(html))
-            throw new BenchException("The page " + page.name() + " lacks \"" + page.proof() + "\":\n" + html);
-        return html;
+        return body(request).replace("<wbr>", "");
+    }
+
+    private static boolean hasData(ConsolePage page, String html) {
+        return html.contains(page.proof()) && !html.contains(" outage ") && !html.contains("cannot be checked");
+    }
+
+    private static BenchException withoutData(ConsolePage page, String html) {
+        return new BenchException("The page " + page.name() + " has an outage, or lacks \"" + page.proof() + "\":"
+                + html.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "));
     }
 
     private static boolean isWaiting(String html) {

@@ -20,7 +20,7 @@ public final class ConsoleCost implements Scenario {
 
     private static final String WITHOUT_TABS = "no tabs";
 
-    /** Loads of each page in one round. */
+    /** Loads of each page in one round; fewer in a run with very short turns. */
     private static final int LOADS = 3;
 
     @Override
@@ -78,7 +78,7 @@ public final class ConsoleCost implements Scenario {
             most = nanos;
             slowest = page.name();
         }
-        var times = new PageTimes(console, client, LOADS);
+        var times = new PageTimes(console, client, Math.clamp((long) plan.seconds(), 1, LOADS));
         var competitors = new ArrayList<>(pages.stream().map(times::of).toList());
         competitors.add(times.ofSample());
         var series = Rounds.allCounted(this, plan).of(competitors);
