@@ -183,4 +183,24 @@ class MessagePageTest {
         assertThat(viewer.json("api/v1/message?id=billed").path("truncated").asBoolean())
                 .isTrue();
     }
+
+    @Test
+    void the_sought_messages_keep_their_events_in_a_story_that_is_cut(TestConsole console) {
+        addLetters(console, "orders", 10, "'m-' || i * 100", "'c-1'");
+        console.database().execute("update orders.unhandled set subject = 'ada'");
+        console.service("orders")
+                .store()
+                .history()
+                .add(IntStream.range(0, 1_100)
+                        .mapToObj(i -> new Entry(
+                                began.plusMillis(i), "m-" + i, "c-1", null, "t", null, Event.PUBLISHED, "q", 0, null))
+                        .toList());
+
+        assertThat(console.viewer()
+                        .page("message?id=ada")
+                        .select(".story-events")
+                        .eachText())
+                .hasSize(10)
+                .allSatisfy(events -> assertThat(events).contains("published it", "dead letter"));
+    }
 }

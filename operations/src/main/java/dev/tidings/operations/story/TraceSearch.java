@@ -75,6 +75,8 @@ public final class TraceSearch {
         if (!correlations.isEmpty() && !correlations.equals(Set.of(text))) {
             history.removeIf(each -> !correlations.contains(correlation(each.fact())));
             search(correlations);
+            // Not each event has the subject, and the cut may have hit those of the sought messages.
+            if (isCut && found.size() <= MOST_CORRELATIONS) search(found);
         }
         var gaps = new ArrayList<Told<Gap>>();
         for (var service : services) gaps.addAll(told(service.name(), service.gaps()));
