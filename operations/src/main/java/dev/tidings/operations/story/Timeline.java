@@ -150,8 +150,13 @@ public record Timeline(List<Message> messages) {
 
     /** Returns the time from the first event to the last one. The timeline must have a message. */
     public Duration took() {
-        var ended = messages.stream().map(Message::ended).max(Comparator.naturalOrder());
-        return Duration.between(began(), ended.orElseThrow());
+        // The time of a scheduled message is when it is due, so only events count.
+        var began = began();
+        var ended = messages.stream()
+                .filter(message -> !message.events().isEmpty())
+                .map(Message::ended)
+                .max(Comparator.naturalOrder());
+        return Duration.between(began, ended.orElse(began));
     }
 
     public List<Told<Waiting>> waiting() {
