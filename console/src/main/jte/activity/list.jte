@@ -16,7 +16,7 @@
   @template.ui.live(view = view, seconds = model.isMoving() ? 2 : 5, active = !isLater && !model.isFiltered(), content = @`
     @template.ui.outages(outages = model.outages())
     @if(!model.jobs().isEmpty())
-      @template.ui.card(id = "jobs", title = "Bulk jobs", hint = "Unfinished ones first", content = @`
+      @template.ui.card(id = "jobs", title = "Bulk jobs", hint = "Unfinished first", content = @`
         @template.ui.table(label = "Bulk jobs", head = @`<th>Job</th><th>Service</th><th>State</th><th>Progress</th><th class="number">Failed again</th><th>Started</th>`, content = @`
           @for(var job : model.jobs())
             <tr id="job-${job.service()}-${job.id().toString()}">
@@ -32,7 +32,7 @@
       `)
     @endif
     @if(!trail.entries().isEmpty() || trail.next() != null)
-      @template.ui.card(id = "trail", title = "Audit trail", hint = "The newest first. Kept for 400 days", content = @`
+      @template.ui.card(id = "trail", title = "Audit trail", hint = "Newest first, kept for 400 days", content = @`
         @if(!trail.entries().isEmpty())@template.activity.trail(view = view, entries = trail.entries())@endif
         @if(trail.isCutShort())
           @template.ui.notice(tone = Tone.INFO, content = @`The search has read ${Formats.number(AuditTrail.SEARCHED)} actions, back to @template.ui.time(view = view, at = trail.next().at(), exact = true). The next page searches older ones.`)

@@ -43,7 +43,7 @@
   @template.ui.stat(label = "Skipped", value = Formats.number(progress.skipped()), hint = "changed by others")
   @template.ui.stat(label = "Average rate", value = JobWords.rate(job), hint = isReplay ? "at most " + Formats.number(job.pace().perSecond()) + "/s" : "")
 </div>
-@template.ui.card(id = "facts", title = "Facts", content = @`
+@template.ui.card(id = "facts", title = "Details", content = @`
   <dl class="facts">
     @template.ui.fact(label = "Started by", text = job.who())
     @template.ui.fact(label = "Why", text = job.why().isEmpty() ? null : job.why())

@@ -15,7 +15,7 @@
     `)
   @endif
   @if(sample.types().isEmpty())
-    @template.sample.nothing(sample = sample, title = "No type is known yet", content = @`A type appears here when a service that publishes or reads it has started with a store.`)
+    @template.sample.nothing(sample = sample, title = "No type is known yet", icon = "contracts", content = @`A type appears here when a service that publishes or reads it has started with a store.`)
   @elseif(model.types().isEmpty())
     @template.ui.empty(title = "No type matches", icon = "search", content = @`<a href="contracts">See all ${Formats.plural(sample.types().size(), "type")}.</a>`)
   @else
@@ -24,7 +24,7 @@
         @for(var use : model.rows())
           !{var versions = use.versions();}
           <tr data-type="${use.type()}">
-            <th scope="row"><a class="mono" href="${view.link("contracts/type", "type", use.type())}">${use.type()}</a></th>
+            <th scope="row"><a href="${view.link("contracts/type", "type", use.type())}">${use.type()}</a></th>
             <td class="muted">${use.kind() == null ? "unknown" : use.kind()}</td>
             <td class="wrap">@if(use.publishers().isEmpty())<span class="muted">nobody known</span>@else${String.join(", ", ContractsPage.publishers(use))}@endif</td>
             <td class="wrap">@if(use.readers().isEmpty())<span class="muted">nobody known</span>@else${String.join(", ", ContractsPage.readers(use))}@endif</td>

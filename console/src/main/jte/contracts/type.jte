@@ -9,18 +9,18 @@
   @template.ui.outages(outages = sample.outages())
   @template.ui.outages(outages = model.outages())
   @if(use.publishers().isEmpty() && use.readers().isEmpty())
-    @template.sample.nothing(sample = sample, title = "This type is unknown", content = @`No database that answers knows it.`)
+    @template.sample.nothing(sample = sample, title = "This type is unknown", icon = "contracts", content = @`No database that answers knows it.`)
   @else
     <div class="columns">
       @template.ui.card(id = "publishers", title = "Published by", content = @`
         @if(use.publishers().isEmpty())
           <p class="muted">Nobody known. The publisher may be of an earlier release, use another database, or run without Tidings.</p>
         @else
-          @template.ui.table(label = "Publishers", head = @`<th>Service</th><th>Exchange and key</th>`, content = @`
+          @template.ui.table(label = "Publishers", head = @`<th>Service</th><th>To</th>`, content = @`
             @for(var each : use.publishers())
               <tr>
                 <th scope="row"><a href="${view.link("flow", "service", each.service())}">${each.service()}</a>@if(!each.publication().isObserved()) <span class="sub">Declared, but not yet seen</span>@endif</th>
-                <td>@if(each.publication().exchange().isEmpty())<span class="muted">to the sender of the command</span>@else<span class="mono">${each.publication().exchange()}</span> <span class="sub mono">${each.publication().routingKey()}</span>@endif</td>
+                <td class="wrap">@if(each.publication().exchange().isEmpty())<span class="muted">to the sender of the command</span>@else${each.publication().routingKey()} <span class="sub">${each.publication().exchange()}</span>@endif</td>
               </tr>
             @endfor
           `)
@@ -33,7 +33,7 @@
           @template.ui.table(label = "Readers", head = @`<th>Queue</th><th>Version</th>`, content = @`
             @for(var each : use.readers())
               <tr>
-                <th scope="row"><a class="mono" href="${view.link("flow/queue", "service", each.service(), "queue", each.queue())}">${each.queue()}</a> <span class="sub">${each.service()}</span></th>
+                <th scope="row"><a href="${view.link("flow/queue", "service", each.service(), "queue", each.queue())}">${each.queue()}</a> <span class="sub">${each.service()}</span></th>
                 <td>@if(each.pattern() != null)any, by <code>${each.pattern()}</code>@elseif(each.versions().isEmpty())<span class="muted">not announced</span>@else${String.join(", ", each.versions())}@endif</td>
               </tr>
             @endfor

@@ -8,11 +8,11 @@
 @template.layout(view = view, title = status.name(), content = @`
   @template.ui.live(view = view, seconds = model.isRetrying() ? 2 : 5, content = @`
     @template.ui.head(title = status.name(), parent = "Events", parentHref = "events",
-      lead = "A projection of the service " + model.service() + (status.isLive() ? ". This version is live: readers see its tables." : ". This version is not live: readers do not see its tables."),
+      lead = "A projection of " + model.service() + (status.isLive() ? ". This version is live: readers see its tables." : ". This version is not live: readers do not see its tables."),
       badges = @`@template.ui.badge(tone = condition.tone(), text = condition.word())`)
     @template.events.holdUp(service = model.service(), open = model.report().holdUp())
     @if(projection.isStopped())
-      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>No instance runs this projection, or its handler hangs.</strong> Events and retries wait. Start the service ${model.service()}, or see its log. If the projection is gone for good, the command <code>events retire</code> removes it.`)
+      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>No instance runs this projection, or its handler hangs.</strong> Events and retries wait. Start ${model.service()}, or see its log. If the projection is gone for good, the command <code>events retire</code> removes it.`)
     @endif
     <div class="stats">
       @template.ui.stat(label = "Lag", value = projection.lag().isZero() ? "none" : Formats.age(projection.lag()), tone = projection.isBehind() && status.isLive() ? Tone.WARNING : Tone.NEUTRAL, hint = "age of its oldest waiting event")
@@ -72,11 +72,11 @@
         @template.events.projections(label = "Versions", rows = model.versions())
       `)
     @endif
-    @template.ui.card(title = "Facts", id = "facts", content = @`
+    @template.ui.card(title = "Details", id = "facts", content = @`
       <dl class="facts">
         @template.ui.fact(label = "Handles", text = String.join(", ", projection.types()), mono = true)
         @template.ui.fact(label = "Runners", text = String.join(", ", projection.runners()), mono = true)
-        @template.ui.fact(label = "Changes", content = @`<a href="${view.link("activity", "service", model.service(), "about", "projection " + status.name())}">Who retried or switched it</a>`)
+        @template.ui.fact(label = "Audit trail", content = @`<a href="${view.link("activity", "service", model.service(), "about", "projection " + status.name())}">See who did what</a>`)
       </dl>
     `)
   `)

@@ -7,9 +7,9 @@
 !{var history = model.history(); var stream = history.stream(); var events = history.events();}
 @template.layout(view = view, title = stream.toString(), content = @`
   @template.ui.head(title = stream.toString(), parent = "Events", parentHref = view.link("events", "service", model.service(), "type", stream.type()),
-    lead = "A stream of the service " + model.service() + ", with " + Formats.plural(history.version(), "event") + ".", actions = @`
+    lead = "A stream of " + model.service() + ", with " + Formats.plural(history.version(), "event") + ".", actions = @`
     @if(model.next() != null)<a class="button" href="${view.here("after", Math.max(0, history.version() - StreamHistory.PAGE))}#event-${history.version()}">Newest events</a>@endif
-    <a class="button" href="${view.link("message", "id", stream)}">@template.ui.icon(name = "message") Its messages</a>
+    <a class="button" href="${view.link("message", "id", stream)}">@template.ui.icon(name = "message") See the story</a>
   `)
   @for(var each : history.parked())
     @template.ui.notice(tone = Tone.ERROR, content = @`
@@ -17,7 +17,7 @@
       <p>${SagaWords.cut(each.status().why(), 1000)}</p>
     `)
   @endfor
-  @template.ui.card(title = "History", id = "history", hint = "The oldest first", content = @`
+  @template.ui.card(title = "History", id = "history", hint = "Oldest first", content = @`
     @if(!view.mayRead())@template.ui.restricted(what = "The data of events")@endif
     @if(events.isEmpty())
       <p class="muted">No event follows version ${model.after()}.</p>
@@ -32,7 +32,7 @@
                 @if(model.isParkedAt(event.version()))@template.ui.badge(tone = Tone.ERROR, text = "failed in a projection")@endif
                 @template.ui.time(view = view, at = event.time(), exact = true)
               </div>
-              <p class="sub">Position ${Formats.number(event.position())} · ${Formats.bytes(event.bytes())} · <span title="${event.dataschema()}">schema ${event.dataschema().substring(event.dataschema().lastIndexOf(':') + 1)}</span> · <a class="nowrap" href="${view.link("message", "id", event.correlationId())}">Its story</a></p>
+              <p class="sub">Position ${Formats.number(event.position())} · ${Formats.bytes(event.bytes())} · <span title="${event.dataschema()}">schema ${event.dataschema().substring(event.dataschema().lastIndexOf(':') + 1)}</span> · <a class="nowrap" href="${view.link("message", "id", event.correlationId())}">See the story</a></p>
               @if(event.preview() != null)
                 @template.ui.code(label = "Data of version " + event.version(), text = event.preview() + (event.isCut() ? "…" : ""), copy = false)
                 @if(event.isCut())<p class="sub">The preview ends after ${Formats.number(StreamHistory.PREVIEW)} characters. <a href="${view.link("events/data", "service", model.service(), "type", stream.type(), "id", stream.id(), "version", event.version())}">Download all ${Formats.bytes(event.bytes())}</a></p>@endif

@@ -21,7 +21,7 @@
   @endfor
   !{var rows = model.rows();}
   @if(!rows.isEmpty())
-    @template.ui.card(id = "causes", title = "By cause", hint = model.count() + " in " + Formats.plural(rows.size(), "group") + ", the most recent failure first", content = @`
+    @template.ui.card(id = "causes", title = "By cause", hint = model.count() + " in " + Formats.plural(rows.size(), "group") + ", latest failure first", content = @`
       @template.ui.table(label = "Causes", head = @`<th>Cause</th><th>Message</th><th class="number">Count</th><th>Failed</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
         @for(var row : rows)
           !{var cause = row.cause();}

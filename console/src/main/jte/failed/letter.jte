@@ -12,7 +12,7 @@
 !{var title = (discarded == null ? "Dead letter " : "Discarded message ") + letter.id();}
 @template.layout(view = view, title = title, content = @`
   @template.ui.head(title = title, lead = Words.type(message.type()) + " in " + model.service(), parent = "Failed messages", parentHref = view.link(discarded == null ? "failed" : "failed/discarded", "service", model.service(), "queue", message.queue()), actions = @`
-    @if(Words.story(message) != null)<a class="button" href="${Words.story(message)}">@template.ui.icon(name = "message") Story</a>@endif
+    @if(Words.story(message) != null)<a class="button" href="${Words.story(message)}">@template.ui.icon(name = "message") See the story</a>@endif
     @if(discarded == null)
       @template.ui.confirm(view = view, id = "discard", action = model.address() + "/discard", button = "Discard", style = "danger", title = "Discard dead letter " + letter.id() + "?", whyRequired = true, content = @`
         <p>The message never takes effect. You cannot undo this.@if(model.behind().count() > 0) The messages that wait behind it are handled next.@endif</p>
@@ -35,7 +35,7 @@
         @if(content == null)
           @template.ui.restricted(what = "Stack trace, body and headers")
         @elseif(content.stack() != null)
-          <details class="failed-more"><summary>Stack trace</summary>@template.ui.code(label = "Stack trace", text = content.stack())</details>
+          <details class="failed-more failed-dump"><summary>Stack trace</summary>@template.ui.code(label = "Stack trace", text = content.stack())</details>
         @endif
       `)
       @if(model.behind().count() > 0)
@@ -60,7 +60,7 @@
         `)
       @endif
     </div>
-    @template.ui.card(id = "facts", title = "Message", content = @`
+    @template.ui.card(id = "facts", title = "Details", content = @`
       <dl class="facts">
         @template.ui.fact(label = "Queue", content = @`<a href="${view.link("failed", "service", model.service(), "queue", message.queue())}">@template.failed.dotted(text = message.queue())</a>`)
         @template.ui.fact(label = "Subject", text = message.subject())
@@ -70,7 +70,7 @@
         @template.ui.fact(label = "First failure", content = @`@template.ui.time(view = view, at = failure.first())`)
         @template.ui.fact(label = "Last failure", content = @`@template.ui.time(view = view, at = failure.last())`)
         @template.ui.fact(label = "Id", text = message.id(), mono = true)
-        @template.ui.fact(label = "Correlation", text = message.correlationId(), mono = true)
+        @template.ui.fact(label = "Correlation id", text = message.correlationId(), mono = true)
         @template.ui.fact(label = "Source", text = message.source(), mono = true)
         @template.ui.fact(label = "Exchange", text = message.exchange().isEmpty() ? "(default)" : message.exchange(), mono = true)
         @template.ui.fact(label = "Routing key", text = message.routingKey(), mono = true)

@@ -7,7 +7,7 @@
 !{var letters = service.letters();}
 !{var form = "chosen-" + name;}
 !{boolean mayChoose = view.mayOperate() && !letters.list().isEmpty();}
-@template.ui.card(id = "letters-" + name, title = "Dead letters of " + name, hint = "The latest arrival first", actions = !view.mayOperate() || service.causes().list().size() < 2 ? null : @`
+@template.ui.card(id = "letters-" + name, title = "Dead letters of " + name, hint = "Newest first", actions = !view.mayOperate() || service.causes().list().size() < 2 ? null : @`
   !{var all = service.causes().isComplete() ? "all " + Formats.number(service.causes().count()) : "all";}
   <a class="button small" href="${page.job("replay", service)}">Replay ${all}</a>
   <a class="button small quiet" href="${page.job("discard", service)}">Discard ${all}</a>

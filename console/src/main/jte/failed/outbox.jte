@@ -24,7 +24,7 @@
         @for(var row : givenUp)@template.ui.hidden(name = "keys", value = row.key().toString())@endfor
       `)
     `, content = @`
-      @template.ui.table(label = "Outbox of " + name, head = @`<th>Message</th><th>Why</th><th>To</th><th>State</th><th>Stored</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
+      @template.ui.table(label = "Outbox of " + name, head = @`<th>Message</th><th>Failure</th><th>To</th><th>State</th><th>Stored</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
         @for(var row : outbox.list())
           !{var key = row.key().toString();}
           <tr>

@@ -11,7 +11,7 @@
   @endif
   @for(var answer : shown)
     !{var name = answer.service().name();}
-    @template.ui.card(title = "Scheduled by " + name, hint = Formats.count(answer.value().count(), 10_000) + " in all, the next one first", content = @`
+    @template.ui.card(title = "Scheduled by " + name, hint = Formats.count(answer.value().count(), 10_000) + " in all, next first", content = @`
       @template.ui.table(label = "Scheduled messages of " + name, head = @`<th>Message</th><th>To</th><th>Due</th>`, content = @`
         @for(var message : answer.value().list())
           <tr>

@@ -19,11 +19,14 @@
   `)
   !{boolean isActive = !service.isEmpty() || fields.stream().anyMatch(name -> !view.query(name).isEmpty());}
   @if(!fields.isEmpty() || view.services().size() > 1)
-    @template.ui.filter(action = current, active = isActive, content = @`
-      @template.ui.select(name = "service", label = "Service", value = service, options = view.services())
-      @for(var name : fields)
+    !{var further = fields.stream().filter(name -> !name.equals("queue")).toList();}
+    @template.ui.filter(action = current, active = isActive, moreActive = further.stream().anyMatch(name -> !view.query(name).isEmpty()), more = further.isEmpty() ? null : @`
+      @for(var name : further)
         @template.ui.field(name = name, label = Character.toUpperCase(name.charAt(0)) + name.substring(1), value = view.query(name))
       @endfor
+    `, content = @`
+      @template.ui.select(name = "service", label = "Service", value = service, options = view.services())
+      @if(fields.contains("queue"))@template.ui.field(name = "queue", label = "Queue", value = queue)@endif
     `)
   @endif
 </div>

@@ -26,7 +26,7 @@
       @template.flow.map(map = map)
       <p class="card-hint">Choose a queue to pause or resume it, or a service to see only its part.@if(map.folded() > 0) The map folds ${Formats.plural(map.folded(), "queue")} that stand out less.@endif</p>
     </section>
-    @template.ui.card(id = "queues", title = "Queues", hint = "The worst first. The age of a queue's messages is known only while an instance reports it as late.", content = @`
+    @template.ui.card(id = "queues", title = "Queues", hint = "Worst first. Only a late queue tells the age of its messages.", content = @`
       @template.ui.table(label = "Queues", head = @`<th>Queue</th><th>State</th><th class="number">Waiting</th><th class="number">Consumers</th><th class="number">Retries</th><th class="number">Dead letters</th>`, content = @`
         @for(var queue : model.rows())@template.flow.row(view = view, queue = queue)@endfor
       `)

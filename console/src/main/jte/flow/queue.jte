@@ -11,7 +11,7 @@
 !{gg.jte.Content fields = @`@template.ui.hidden(name = "service", value = service)@template.ui.hidden(name = "queue", value = name)`;}
 @template.layout(view = view, title = name, content = @`@template.sample.live(view = view, sample = sample, content = @`
   @template.ui.head(title = name, parent = "Flow of " + service, parentHref = view.link("flow", "service", service),
-    lead = saga != null ? "A queue of the saga " + saga + " in service " + service + "." : queue != null && queue.queue().isBroadcast() ? "A broadcast to service " + service + ". Each instance has a temporary queue, whose depth is unknown here." : "A queue of service " + service + ".",
+    lead = saga != null ? "A queue of the saga " + saga + " in " + service + "." : queue != null && queue.queue().isBroadcast() ? "A broadcast to " + service + ". Each instance has a temporary queue, whose depth is unknown here." : "A queue of " + service + ".",
     badges = @`@if(queue != null)@template.ui.badge(tone = Figures.toneOfState(queue), text = Figures.state(queue))@endif`,
     actions = @`
       @template.sample.age(view = view, sample = sample)
@@ -30,7 +30,7 @@
     @endif
     !{var retries = queue.queue().retries(); var dead = queue.queue().deadLetters();}
     <div id="figures" class="stats">
-      @template.ui.stat(label = "Waiting on the broker", value = Figures.count(queue.waiting()), hint = sample.hasBroker() ? Figures.age(queue.waiting()) : "the console has no broker")
+      @template.ui.stat(label = "Waiting", value = Figures.count(queue.waiting()), hint = sample.hasBroker() ? Figures.age(queue.waiting()) : "the console has no broker")
       @template.ui.stat(label = "Consumers", value = Figures.consumers(queue), tone = queue.state() == State.UNCONSUMED ? Figures.toneOfState(queue) : Tone.NEUTRAL)
       @template.ui.stat(label = "Retries", value = Figures.count(retries), hint = Figures.age(retries), href = view.link("failed/retries", "service", service, "queue", name))
       @template.ui.stat(label = "Dead letters", value = Figures.count(dead), hint = Figures.age(dead), tone = dead.count() > 0 ? Tone.WARNING : Tone.NEUTRAL, href = view.link("failed", "service", service, "queue", name))
@@ -45,13 +45,13 @@
       @if(queue.queue().bindings().isEmpty())
         <p class="muted">Unknown. A service records the types of its queues at its start, unless it is of an earlier release.</p>
       @else
-        @template.ui.table(label = "Types", head = @`<th>Type</th><th>From</th><th>Exchange</th><th>Reads version</th>`, content = @`
+        @template.ui.table(label = "Types", head = @`<th>Type</th><th>From</th><th>Exchange</th><th>Version</th>`, content = @`
           @for(var binding : queue.queue().bindings())
             !{var from = model.publishersOf(binding);}
             <tr>
-              <th scope="row">@if(binding.isPattern())<span class="mono">${binding.routingKey()}</span> <span class="sub">Each type that matches this pattern</span>@else<a class="mono" href="${view.link("contracts/type", "type", binding.type())}">${binding.type()}</a>@endif</th>
+              <th scope="row">@if(binding.isPattern())<span class="mono">${binding.routingKey()}</span> <span class="sub">Each type that matches this pattern</span>@else<a href="${view.link("contracts/type", "type", binding.type())}">${binding.type()}</a>@endif</th>
               <td class="wrap">@if(from.isEmpty())<span class="muted">no known publisher</span>@else${String.join(", ", from)}@endif</td>
-              <td class="mono">${binding.exchange()}</td>
+              <td class="wrap">${binding.exchange()}</td>
               <td>@if(binding.versions().isEmpty())<span class="muted">${binding.isPattern() ? "any" : "not announced"}</span>@else${String.join(", ", binding.versions())}@endif</td>
             </tr>
           @endfor

@@ -10,11 +10,11 @@
   @if(!trace.letters().isEmpty() || !trace.streams().isEmpty())
     <ul class="story-named" id="named" aria-label="With this id">
       @for(var each : trace.letters())
-        <li>@template.ui.icon(name = "failed")<p><a href="${StoryWords.address(each.schema(), each.fact())}">${StoryWords.name(each.fact())}</a> <span class="muted">in the service ${each.schema()}, queue ${each.fact().queue()}</span></p></li>
+        <li>@template.ui.icon(name = "failed")<p><a href="${StoryWords.address(each.schema(), each.fact())}">${StoryWords.name(each.fact())}</a> <span class="muted">in ${each.schema()}, queue ${each.fact().queue()}</span></p></li>
       @endfor
       @for(var each : trace.streams())
         !{var stream = each.fact().id();}
-        <li>@template.ui.icon(name = "events")<p><a href="${view.link("events/stream", "service", each.schema(), "type", stream.type(), "id", stream.id())}">Stream ${stream.toString()}</a> <span class="muted">in the service ${each.schema()}, ${Formats.plural(each.fact().version(), "event")}</span></p></li>
+        <li>@template.ui.icon(name = "events")<p><a href="${view.link("events/stream", "service", each.schema(), "type", stream.type(), "id", stream.id())}">Stream ${stream.toString()}</a> <span class="muted">in ${each.schema()}, ${Formats.plural(each.fact().version(), "event")}</span></p></li>
       @endfor
     </ul>
   @endif
@@ -56,10 +56,10 @@
         @for(var each : waiting)
           !{var message = each.fact().message();}
           <tr>
-            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">${message.subject() == null ? "" : message.subject() + " · "}service ${each.schema()}</span></th>
+            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">${message.subject() == null ? "" : message.subject() + " · "}${each.schema()}</span></th>
             <td>@template.ui.badge(tone = StoryWords.tone(each.fact()), text = StoryWords.state(each.fact()))</td>
-            <td class="wrap"><span class="mono">${StoryWords.place(message.destination())}</span>@if(message.why() != null)<span class="sub">${SagaWords.cut(message.why(), 300)}</span>@endif</td>
-            <td>@template.ui.time(view = view, at = message.since())</td>
+            <td class="wrap">${StoryWords.place(message.destination())}@if(message.why() != null)<span class="sub">${SagaWords.cut(message.why(), 300)}</span>@endif</td>
+            <td>@if(!message.since().isAfter(view.now()))@template.ui.time(view = view, at = message.since())@endif</td>
             <td>@if(message.due() != null)@template.ui.time(view = view, at = message.due())@elseif(StoryWords.tone(each.fact()) == Tone.ERROR)<a class="nowrap" href="${StoryWords.address(each)}">after a replay</a>@endif</td>
           </tr>
         @endfor

@@ -17,7 +17,7 @@
             <span class="sub">
               <span class="mono">${message.id()}</span>
               @if(message.subject() != null) · about <a href="${view.link("message", "id", message.subject())}">${message.subject()}</a>@endif
-              @if(message.parent() != null) · caused by ${message.parent()}@elseif(message.cause() != null) · <a href="${view.link("message", "id", message.cause())}">its cause</a> is not in this result@endif
+              @if(message.parent() != null)<span class="unseen"> · caused by ${message.parent()}</span>@elseif(message.cause() != null) · <a href="${view.link("message", "id", message.cause())}">its cause</a> is not in this result@endif
             </span>
           </div>
           @if(!message.events().isEmpty())

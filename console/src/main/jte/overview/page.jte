@@ -23,7 +23,7 @@
           </li>
         @endfor
         @for(var group : model.groups())
-          @for(var finding : group.shown())@template.overview.finding(finding = finding, advised = !group.repeats(finding))@endfor
+          @for(var finding : group.shown())@template.overview.finding(finding = finding, first = finding.equals(sample.findings().getFirst()), advised = !group.repeats(finding))@endfor
           @if(!group.folded().isEmpty())
             <li id="more-${group.id()}" class="findings-more"><details>
               <summary>${group.folded().size() + group.omitted()} more of this kind</summary>
@@ -36,18 +36,18 @@
     @endif
   </section>
   @if(!sample.flow().services().isEmpty())@template.overview.services(view = view, model = model)@endif
-  <section id="unchecked" class="unchecked">
-    <h2>Not checked</h2>
+  !{var unrecorded = model.unrecorded();}
+  <details id="unchecked" class="unchecked" open="${!sample.hasBroker() || !unrecorded.isEmpty()}">
+    <summary>Not checked</summary>
     <ul>
       @if(!sample.hasBroker())
         <li><strong>The broker.</strong> The console has no address for it, so a queue without a consumer can go unnoticed. Set <code>TIDINGS_BROKER_URI</code>.</li>
       @endif
-      !{var unrecorded = model.unrecorded();}
       @if(!unrecorded.isEmpty())
         <li><strong>Circuit breakers and stuck handlers of ${String.join(", ", unrecorded)}.</strong> No instance of this release has started there. <code>tidings doctor --health URL</code> asks an instance.</li>
       @endif
       <li>The arguments and policies of queues. <code>tidings doctor --management URL</code> checks them.</li>
       <li>An instance that has lost its database. Only its health endpoint tells of that.</li>
     </ul>
-  </section>
+  </details>
 `)`)

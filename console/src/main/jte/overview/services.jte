@@ -8,7 +8,7 @@
 @param Overview model
 !{var flow = model.sample().flow();}
 @template.ui.card(id = "services", title = "Services", actions = @`<a class="button small quiet" href="flow">See the flow @template.ui.icon(name = "right")</a>`, content = @`
-  @template.ui.table(label = "Services", head = @`<th>Service</th><th>Findings</th><th class="number">In its queues</th><th class="number">Outbox</th><th class="number">Retries</th><th class="number">Dead letters</th><th class="number">Open sagas</th>`, content = @`
+  @template.ui.table(label = "Services", head = @`<th>Service</th><th>Findings</th><th class="number">In its queues</th><th class="number">Outbox</th><th class="number">Retries</th><th class="number">Dead letters</th><th class="number">Active sagas</th>`, content = @`
     @for(var service : flow.services())
       !{var name = service.name(); var backlogs = service.backlogs(); long errors = model.count(service, Severity.ERROR); long warnings = model.count(service, Severity.WARNING);}
       <tr id="service-${name}">
@@ -23,7 +23,7 @@
         @template.sample.waiting(waiting = backlogs.retries(), href = view.link("failed/retries", "service", name))
         @template.sample.waiting(waiting = backlogs.deadLetters(), href = view.link("failed", "service", name), tone = Tone.WARNING)
         @if(backlogs.stuckSagas().count() > 0)
-          <td class="number"><a class="figure tone-neutral" href="${view.link("sagas", "service", name)}">${Figures.count(backlogs.activeSagas())}</a> <span class="sub"><a class="figure tone-error" href="${view.link("sagas", "service", name, "status", "STUCK")}">${Figures.count(backlogs.stuckSagas())} stuck</a></span></td>
+          <td class="number"><a class="figure tone-neutral" href="${view.link("sagas", "service", name)}">${Figures.count(backlogs.activeSagas())}</a> <span class="sub toned tone-error">${Figures.count(backlogs.stuckSagas())} stuck</span></td>
         @else
           @template.sample.waiting(waiting = backlogs.activeSagas(), href = view.link("sagas", "service", name))
         @endif

@@ -7,7 +7,7 @@
 @param boolean more = false
 @param Tone tone = Tone.NEUTRAL
 !{var text = Formats.number(count) + (more || count >= SagaCounts.BOUND ? "+" : "");}
-<td class="number ${count == 0 && !more ? "saga-none" : ""}">
+<td class="number ${count == 0 && !more ? "zero" : ""}">
   @if(count == 0 && !more)
     <span class="muted">0</span>
   @else

@@ -10,7 +10,7 @@
     @template.ui.outages(outages = model.answers().outages())
     @for(var each : model.shown())
       !{var service = each.service().name(); var page = each.value();}
-      @template.ui.card(title = service, hint = group.isOldestFirst() ? "The oldest first" : "The newest first", id = "sagas-" + service, content = @`
+      @template.ui.card(title = "Sagas of " + service, hint = group.isOldestFirst() ? "Oldest first" : "Newest first", id = "sagas-" + service, content = @`
         @if(page.sagas().isEmpty())
           <p class="muted">No match so far.</p>
         @else

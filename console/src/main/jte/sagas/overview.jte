@@ -16,7 +16,7 @@
     @endif
     !{long stuck = model.total(OfName::stuck); long failing = model.total(OfName::failing);}
     @if(stuck + failing > 0)
-      @template.ui.card(title = "Need a person", hint = "Stuck sagas first, then those that keep failing. The oldest first.", id = "troubled", actions = @`
+      @template.ui.card(title = "Need a person", hint = "Stuck or failing, oldest first", id = "troubled", actions = @`
         @if(stuck > 0)<a class="button small" href="${view.here("status", "stuck")}">${Formats.count(stuck, SagaCounts.BOUND)} stuck</a>@endif
         @if(failing > 0)<a class="button small" href="${view.here("status", "failing")}">${Formats.count(failing, SagaCounts.BOUND)} failing</a>@endif
       `, content = @`
@@ -41,7 +41,7 @@
           @for(var each : names)
             !{var counts = each.counts();}
             <tr>
-              <th scope="row"><a href="${view.link("sagas", "service", each.service(), "name", counts.name(), "status", "all")}">${counts.name()}</a><span class="sub">service ${each.service()}</span></th>
+              <th scope="row"><a href="${view.link("sagas", "service", each.service(), "name", counts.name(), "status", "all")}">${counts.name()}</a><span class="sub">${each.service()}</span></th>
               @template.sagas.count(of = each, status = "stuck", count = counts.stuck(), tone = Tone.ERROR)
               @template.sagas.count(of = each, status = "failing", count = counts.failing(), tone = Tone.ERROR)
               @template.sagas.count(of = each, status = "running", count = counts.running(), more = counts.hasMoreActive())
@@ -55,8 +55,8 @@
       `)
     @endif
     @if(!slowest.isEmpty())
-      @template.ui.card(title = "Active for longest", hint = "Running or compensating, with the step that each one waits for.", id = "slowest", actions = @`
-        <a class="button small" href="${view.here("status", "active")}">All active</a>
+      @template.ui.card(title = "Active for longest", hint = "Running or compensating", id = "slowest", actions = @`
+        <a class="button small" href="${view.here("status", "active")}">See all</a>
       `, content = @`
         @template.sagas.rows(view = view, label = "Sagas that have been active for longest", id = "slow", rows = slowest)
       `)

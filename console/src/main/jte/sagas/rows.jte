@@ -9,7 +9,7 @@
   @for(var row : rows)
     !{var saga = row.saga();}
     <tr id="${id}-${row.service()}-${saga.id().toString()}">
-      <th scope="row"><a href="${row.address()}">${saga.key()}</a><span class="sub">${saga.name()} · service ${row.service()}</span></th>
+      <th scope="row"><a href="${row.address()}">${saga.key()}</a><span class="sub">${saga.name()} · ${row.service()}</span></th>
       <td>
         <span class="saga-badges">
           @template.ui.badge(tone = SagaWords.tone(saga.status()), text = SagaWords.word(saga.status()))

@@ -9,7 +9,7 @@
   @template.ui.live(view = view, seconds = saga.pending() == null ? 5 : 1, active = !saga.status().hasEnded(), content = @`
     @template.ui.head(title = saga.name() + " " + saga.key(), parent = "Sagas", parentHref = "sagas",
       badges = @`@template.ui.badge(tone = SagaWords.tone(saga.status()), text = SagaWords.word(saga.status()))`,
-      actions = @`<a class="button" href="${view.link("message", "id", saga.correlationId())}">@template.ui.icon(name = "message") Its messages</a>`)
+      actions = @`<a class="button" href="${view.link("message", "id", saga.correlationId())}">@template.ui.icon(name = "message") See the story</a>`)
     @if(saga.status() == SagaStatus.STUCK)
       @template.ui.notice(tone = Tone.ERROR, content = @`
         <p><strong>Stuck@if(!saga.current().isEmpty()) ${saga.current().getFirst().undoes() ? "while" : "at"} ${SagaWords.current(saga)}@endif.</strong> It waits for a person, or for a late reply. It last changed @template.ui.time(view = view, at = saga.changed()).</p>
@@ -50,15 +50,15 @@
           `, content = @`
             @if(view.mayRead())@template.ui.code(label = "State", text = model.state(), copy = !model.isStateCut())@else@template.ui.restricted(what = "The state")@endif
           `)
-          @template.ui.card(title = "Facts", id = "facts", content = @`
+          @template.ui.card(title = "Details", id = "facts", content = @`
             <dl class="facts">
-              @template.ui.fact(label = "Definition", text = saga.name() + ", version " + saga.version() + ", in the service " + model.service())
+              @template.ui.fact(label = "Definition", text = saga.name() + ", version " + saga.version() + ", in " + model.service())
               @template.ui.fact(label = "Id", text = saga.id().toString(), mono = true)
               @template.ui.fact(label = "Correlation id", text = saga.correlationId(), mono = true)
-              @template.ui.fact(label = "Began", content = @`@template.ui.time(view = view, at = saga.begun(), exact = true)`)
+              @template.ui.fact(label = "Started", content = @`@template.ui.time(view = view, at = saga.begun(), exact = true)`)
               @template.ui.fact(label = saga.status().hasEnded() ? "Took" : "Active for", text = SagaWords.length(saga.took(view.now())))
               @if(saga.due() != null && !saga.status().hasEnded())@template.ui.fact(label = "Due", content = @`@template.ui.time(view = view, at = saga.due())`)@endif
-              @template.ui.fact(label = "Requests", content = @`<a href="${view.link("activity", "service", model.service(), "about", saga.id())}">Who asked for what</a>`)
+              @template.ui.fact(label = "Audit trail", content = @`<a href="${view.link("activity", "service", model.service(), "about", saga.id())}">See who did what</a>`)
             </dl>
           `)
         </div>

@@ -15,5 +15,5 @@
 @template.ui.filter(action = "sagas", active = !view.query("service").isEmpty() || !view.query("name").isEmpty(), content = @`
   @if(!status.isEmpty())@template.ui.hidden(name = "status", value = status)@endif
   @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
-  @template.ui.field(name = "name", label = "Name of the saga", value = view.query("name"))
+  @template.ui.field(name = "name", label = "Saga", value = view.query("name"))
 `)

@@ -5,4 +5,4 @@
 @param String href = null
 @param Tone tone = Tone.NEUTRAL
 !{var age = Figures.age(waiting);}
-<td class="number">@if(waiting.count() == 0)<span class="muted">${Figures.count(waiting)}</span>@elseif(href == null)<span class="figure ${tone.css()}">${Figures.count(waiting)}</span>@else<a class="figure ${tone.css()}" href="${href}">${Figures.count(waiting)}</a>@endif@if(!age.isEmpty()) <span class="sub">${age}</span>@endif</td>
+<td class="number${Figures.count(waiting).equals("0") ? " zero" : ""}">@if(waiting.count() == 0)<span class="muted">${Figures.count(waiting)}</span>@elseif(href == null)<span class="figure ${tone.css()}">${Figures.count(waiting)}</span>@else<a class="figure ${tone.css()}" href="${href}">${Figures.count(waiting)}</a>@endif@if(!age.isEmpty()) <span class="sub">${age}</span>@endif</td>

@@ -1,6 +1,7 @@
 package dev.tidings.console.overview;
 
 import dev.tidings.console.web.Links;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.doctor.Finding;
 import dev.tidings.operations.text.Tool;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ public record Remedy(@Nullable String href, String label, String advice) {
                     finding.remedy());
         }
         if (page == null) return new Remedy(null, "", finding.remedy());
+        // The doctor's remedy is SQL, which would leave no row in the audit trail.
+        if (finding.kind() == TroubleKind.ROWS_GIVEN_UP) return new Remedy(page, "Send or delete", "");
         var action = action(finding);
         return action == null
                 ? new Remedy(page, destination(page), finding.remedy())

@@ -45,7 +45,7 @@ class OverviewTest {
                         "events/projection?service=orders&name=summary",
                         "failed?service=orders&queue=mails.queue&type=order.placed&reason=attempts-exhausted&exception=%3Cb%3EBoom%3C%2Fb%3E");
         assertThat(page.select("#findings").text())
-                .contains("the refund was refused", "<b>Boom</b>")
+                .contains("the latest because: the refund was refused", "<b>Boom</b>")
                 .doesNotContain("--schema");
         assertThat(page.select("#service-orders td").eachText())
                 .containsExactly("2 problems 1 warning", "unknown", "0", "0", "3 oldest 17 min", "1 1 stuck");
