@@ -30,7 +30,7 @@ class AuditedDeadLettersTest {
 
         assertThat(new Service("mails", parts.dataSource(), rows.schema())
                         .query(
-                                "select concat_ws('|', what, about, count, length(why)) from {schema}.audit"
+                                "select concat_ws('|', what, about, count, length(why)) from {schema}.operator_audit"
                                         + " where who = ? order by at",
                                 row -> row.getString(1),
                                 System.getProperty("user.name") + " (command line)"))

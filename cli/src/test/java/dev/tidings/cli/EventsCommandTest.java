@@ -69,7 +69,7 @@ class EventsCommandTest {
     }
 
     private static long audited(Parts parts, UnhandledRows shop, String what, String about) throws SQLException {
-        return parts.count("select count(*) from %s.audit where what = '%s' and about = '%s' and why = ''"
+        return parts.count("select count(*) from %s.operator_audit where what = '%s' and about = '%s' and why = ''"
                 .formatted(shop.schema(), what, about));
     }
 
@@ -97,7 +97,7 @@ class EventsCommandTest {
         parts.execute("""
             select %1$s.event_projection_register('orders', 'orders', 1, true, true, '{}', '{}');
             select %1$s.event_projection_register('orders.v2', 'orders', 1, false, true, '{}', '{}');
-            alter table %1$s.audit add constraint takes_nothing check (false)
+            alter table %1$s.operator_audit add constraint takes_nothing check (false)
             """.formatted(shop.schema()));
 
         var refused = shop.run("events", "switch", "orders.v2");

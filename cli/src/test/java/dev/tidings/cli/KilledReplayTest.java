@@ -31,7 +31,7 @@ class KilledReplayTest {
         }
         await().until(() -> rows.openTransactions() == 0);
         assertThat(rows.count("state = 'DEAD'")).isBetween(1L, MANY - 1L);
-        var audited = "select sum(count) from " + rows.schema() + ".audit where what = 'dlq replay'";
+        var audited = "select sum(count) from " + rows.schema() + ".operator_audit where what = 'dlq replay'";
         assertThat(parts.count(audited)).isEqualTo(rows.count("state = 'RETRY'"));
 
         var again = rows.run("dlq", "replay", "--all", "--rate", "10000");

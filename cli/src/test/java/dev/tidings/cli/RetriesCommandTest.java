@@ -66,7 +66,7 @@ class RetriesCommandTest {
         rows.run("retries", "now", "--type", "no.such.type");
         rows.run("retries", "cancel", "--all", "--because", "sent by hand");
 
-        var audit = "select count(*) from " + rows.schema() + ".audit where who like '% (command line)'";
+        var audit = "select count(*) from " + rows.schema() + ".operator_audit where who like '% (command line)'";
         assertThat(parts.count(audit)).isEqualTo(2);
         assertThat(
                         parts.count(

@@ -82,7 +82,7 @@ class SagaCommandTest {
                         .formatted(rows.schema())))
                 .isEqualTo(1);
         assertThat(parts.count("""
-            select count(*) from %s.audit
+            select count(*) from %s.operator_audit
              where what = 'saga resume' and about = 'saga %s' and why = 'the bank was called'""".formatted(rows.schema(), ID))).isEqualTo(1);
     }
 
@@ -94,7 +94,7 @@ class SagaCommandTest {
 
         assertThat(cancelled.exitCode()).isEqualTo(3);
         assertThat(cancelled.out()).contains("The saga is STUCK, but cancel needs one that is RUNNING.");
-        assertThat(parts.count("select count(*) from %s.audit".formatted(rows.schema())))
+        assertThat(parts.count("select count(*) from %s.operator_audit".formatted(rows.schema())))
                 .isZero();
         assertThat(rows.run("saga", "retry", new UUID(0, 0).toString(), "--because", "x")
                         .err())

@@ -63,7 +63,7 @@ class SubscriptionsCommandTest {
         for (int i = 0; i < 2; i++) rows.run("subscriptions", "resume", "mails.queue");
         for (int i = 0; i < 2; i++) rows.run("contracts", "retire", "mails.queue");
 
-        var audit = "select count(*) from " + rows.schema() + ".audit where about = 'queue mails.queue'";
+        var audit = "select count(*) from " + rows.schema() + ".operator_audit where about = 'queue mails.queue'";
         assertThat(parts.count(audit)).isEqualTo(3);
         assertThat(
                         parts.count(

@@ -56,7 +56,7 @@ final class MarkedRows {
             Map.entry("service_queue", List.of("is_lasting=true")),
             Map.entry("service_publication", List.of("kind='event'", "type=$M || 2")),
             Map.entry(
-                    "job",
+                    "operator_job",
                     List.of(
                             "verb='REPLAY'; state='COUNTED'" + UNFINISHED,
                             "verb='DISCARD'; state='RUNNING'; " + OWN_ID + UNFINISHED,

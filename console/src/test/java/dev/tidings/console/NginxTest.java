@@ -90,7 +90,7 @@ class NginxTest {
 
         assertThat(reply.ok().address().toString()).startsWith(root + "failed");
         assertThat(reply.notice()).isNotEmpty();
-        assertThat(console.database().count("select count(*) from orders.audit where why = 'a test'"))
+        assertThat(console.database().count("select count(*) from orders.operator_audit where why = 'a test'"))
                 .isOne();
     }
 

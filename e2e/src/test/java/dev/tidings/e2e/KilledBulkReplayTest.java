@@ -69,7 +69,8 @@ class KilledBulkReplayTest {
                 } finally {
                     killed.countDown();
                 }
-                assertThat(database.count("select changed from tidings.job")).isBetween((long) KILLED_AT, MANY - 1L);
+                assertThat(database.count("select changed from tidings.operator_job"))
+                        .isBetween((long) KILLED_AT, MANY - 1L);
 
                 try (var second = new ConsoleProcess(database.jdbcUrl(), directory.resolve("second.log"))) {
                     follow(second, MANY + HOPELESS);

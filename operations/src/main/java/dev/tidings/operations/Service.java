@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Service {
 
     private static final String AUDIT =
-            "insert into {schema}.audit (who, what, about, why, count) values (?, ?, ?, ?, ?)";
+            "insert into {schema}.operator_audit (who, what, about, why, count) values (?, ?, ?, ?, ?)";
 
     private final String name;
     private final DataSource database;

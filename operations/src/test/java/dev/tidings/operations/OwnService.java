@@ -94,8 +94,8 @@ public final class OwnService implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) {
         execute("""
-            drop function if exists {schema}.refuse cascade; grant insert on {schema}.audit to current_user;
-            delete from {schema}.job; delete from {schema}.audit; delete from {schema}.unhandled;
+            drop function if exists {schema}.refuse cascade; grant insert on {schema}.operator_audit to current_user;
+            delete from {schema}.operator_job; delete from {schema}.operator_audit; delete from {schema}.unhandled;
             delete from {schema}.subscription_pause; alter table {schema}.unhandled alter id restart""");
     }
 
@@ -135,13 +135,13 @@ public final class OwnService implements BeforeEachCallback, AfterEachCallback {
         return service.query(query, row -> row.getString(1));
     }
 
-    /** Counts rows, as in {@code count("audit where count > 1")}. */
+    /** Counts rows, as in {@code count("operator_audit where count > 1")}. */
     public long count(String tableAndCondition) throws SQLException {
         return Long.parseLong(
                 texts("select count(*) from {schema}." + tableAndCondition).getFirst());
     }
 
-    /** Makes the database refuse a change, such as {@code insert on audit}, until the test ends or calls {@link #allow}. */
+    /** Makes the database refuse a change, such as {@code insert on operator_audit}, until the test ends or calls {@link #allow}. */
     public void refuse(String change) {
         execute(
                 "create function {schema}.refuse() returns trigger language plpgsql as $$ begin raise 'disk full'; end $$;"

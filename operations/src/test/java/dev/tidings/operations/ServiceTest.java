@@ -28,21 +28,21 @@ class ServiceTest {
         assertThat(own.service().act(ACTION, DISCARD)).isEqualTo(3);
 
         assertThat(own.count("unhandled where state = 'DISCARDED'")).isEqualTo(3);
-        assertThat(own.texts("select concat_ws('|', who, what, about, why, count) from {schema}.audit"))
+        assertThat(own.texts("select concat_ws('|', who, what, about, why, count) from {schema}.operator_audit"))
                 .containsExactly("ada|dlq discard|dead letter 1|sent by hand|3");
     }
 
     @Test
     void an_action_that_changes_nothing_leaves_no_row() throws SQLException {
         assertThat(own.service().act(ACTION, DISCARD)).isZero();
-        assertThat(own.count("audit")).isZero();
+        assertThat(own.count("operator_audit")).isZero();
     }
 
     @Test
     void a_refused_audit_row_undoes_each_transaction_of_the_stores_loop() throws SQLException {
         own.dead(1_100);
         own.execute("update {schema}.unhandled set blocks = true where id <= 3");
-        own.refuse("insert on audit");
+        own.refuse("insert on operator_audit");
 
         assertThatThrownBy(() -> own.service().act(ACTION, DISCARD)).hasMessageContaining("disk full");
 
@@ -62,7 +62,8 @@ class ServiceTest {
                 }))
                 .isInstanceOf(StoreException.class);
 
-        assertThat(own.count("subscription_pause") + own.count("audit")).isZero();
+        assertThat(own.count("subscription_pause") + own.count("operator_audit"))
+                .isZero();
     }
 
     @Test
@@ -73,7 +74,7 @@ class ServiceTest {
                 }))
                 .hasMessageContaining("duplicate key");
 
-        assertThat(own.count("audit")).isZero();
+        assertThat(own.count("operator_audit")).isZero();
     }
 
     @Test
@@ -103,7 +104,8 @@ class ServiceTest {
                 }))
                 .hasMessageContaining("rolled back");
 
-        assertThat(own.count("subscription_pause") + own.count("audit")).isZero();
+        assertThat(own.count("subscription_pause") + own.count("operator_audit"))
+                .isZero();
         assertThat(own.count("unhandled where state = 'DEAD'")).isOne();
     }
 
@@ -145,7 +147,8 @@ class ServiceTest {
             return 0;
         });
 
-        assertThat(own.count("subscription_pause") + own.count("audit")).isZero();
+        assertThat(own.count("subscription_pause") + own.count("operator_audit"))
+                .isZero();
     }
 
     @Test
@@ -172,9 +175,10 @@ class ServiceTest {
     @Test
     void a_replica_and_a_role_without_rights_on_the_trail_change_nothing_and_get_a_remedy() throws SQLException {
         own.dead(1);
-        own.execute("revoke insert on {schema}.audit from current_user");
+        own.execute("revoke insert on {schema}.operator_audit from current_user");
 
-        assertRefused("default_transaction_read_only=off", "denied for table audit", "Use the role of the services");
+        assertRefused(
+                "default_transaction_read_only=off", "denied for table operator_audit", "Use the role of the services");
         assertRefused("default_transaction_read_only=on", "read-only transaction", "This is a replica");
     }
 
@@ -198,7 +202,7 @@ class ServiceTest {
 
         own.service().act(new Action("😀".repeat(500), "dlq discard", odd, "x".repeat(100_000)), DISCARD);
 
-        assertThat(own.texts("select unnest(array[who, about, why]) from {schema}.audit"))
+        assertThat(own.texts("select unnest(array[who, about, why]) from {schema}.operator_audit"))
                 .containsExactly(
                         "😀".repeat(99) + "…", "a\\u0000b \\ud800 😀 '; {schema} ? <b>\n", "x".repeat(1_999) + "…");
     }

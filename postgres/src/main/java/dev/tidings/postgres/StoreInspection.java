@@ -65,9 +65,9 @@ public final class StoreInspection {
             "service_binding",
             "service_publication",
             "service_saga_step",
-            "job",
-            "job_letters",
-            "audit");
+            "operator_job",
+            "operator_job_letters",
+            "operator_audit");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """

@@ -43,13 +43,13 @@ class UpgradedRightsTest {
 
             statement.execute(Migrations.script("tidings", BEFORE_AUDIT));
 
-            for (var table : List.of("audit", "job", "job_letters")) {
+            for (var table : List.of("operator_audit", "operator_job", "operator_job_letters")) {
                 assertThat(rights(owner, "Night Shift", table)).containsExactly("select", "insert", "update", "delete");
                 assertThat(rights(owner, "onlooker", table)).containsExactly("select");
                 assertThat(rights(owner, "stranger", table)).isEmpty();
             }
-            assertThat(rights(owner, "pauser", "audit")).containsExactly("insert");
-            assertThat(rights(owner, "pauser", "job")).isEmpty();
+            assertThat(rights(owner, "pauser", "operator_audit")).containsExactly("insert");
+            assertThat(rights(owner, "pauser", "operator_job")).isEmpty();
             for (var table : List.of("service_queue", "service_binding"))
                 assertThat(rights(owner, "retirer", table)).containsExactly("select", "delete");
             try (var pool = OwnSchema.pool(server.jdbcUrl(), "service", "")) {

@@ -86,7 +86,8 @@ class ConsoleSecurityTest {
 
         discard(operator, defaults, defaults, "größer & 100% + ☃");
 
-        assertThat(database.text("select who || ' ' || what from tidings.audit where why = 'größer & 100% + ☃'"))
+        assertThat(database.text(
+                        "select who || ' ' || what from tidings.operator_audit where why = 'größer & 100% + ☃'"))
                 .isEqualTo("TIDINGS_OPERATOR dlq discard");
     }
 
@@ -96,7 +97,7 @@ class ConsoleSecurityTest {
 
         discard(captain, stateless, otherInstance, "across");
 
-        assertThat(database.text("select who || ' ' || what from tidings.audit where why = 'across'"))
+        assertThat(database.text("select who || ' ' || what from tidings.operator_audit where why = 'across'"))
                 .isEqualTo("CAPTAIN dlq discard");
         assertThat(WebUser.basic("CAPTAIN")
                         .get(stateless.resolve("activity"))

@@ -69,7 +69,7 @@ select 'urn:shop', bench.id(7, i), now() + interval '1 day' + i * interval '1 se
        'order.events', 'order.reminded', 'order.reminded', now(), 'application/cloudevents+json', bench.id(0, i), bench.body(i)
   from generate_series(1, 5 * {unit}) i
 
-insert into {schema}.audit (at, who, what, about, why, count)
+insert into {schema}.operator_audit (at, who, what, about, why, count)
 select now() - interval '300 days' * (1 - i / (5.0::float8 * {unit})), 'operator-' || i % 20,
        (array['dlq replay', 'dlq discard', 'saga resume'])[1 + i % 3], 'message ' || i, 'the cause is fixed', 1
   from generate_series(1, 5 * {unit}) i

@@ -23,7 +23,8 @@ class ActivityPagesTest {
         dead(console, 30);
         var operator = console.operator();
         var choice = operator.page("activity/new?service=orders&verb=discard&queue=mails.queue&type=");
-        assertThat(console.database().count("select count(*) from orders.job")).isZero();
+        assertThat(console.database().count("select count(*) from orders.operator_job"))
+                .isZero();
 
         operator.submit(choice.expectFirst("#count-form"));
         var question = operator.submit(choice.expectFirst("#count-form")).html();
@@ -63,7 +64,7 @@ class ActivityPagesTest {
                 .postJson("api/v1/jobs/orders/" + id + "/start", "{\"stopAbove\": 2.5}")
                 .ok();
         await().until(() -> retries(console) == 10);
-        console.database().execute("update orders.job set moved_at = now() - interval '1 min'");
+        console.database().execute("update orders.operator_job set moved_at = now() - interval '1 min'");
         assertThat(console.viewer().page(address).select("#hold").text()).contains("Nobody consumes queue mails.queue");
 
         console.stop();
@@ -126,7 +127,7 @@ class ActivityPagesTest {
         assertThat(viewer.page("activity").text()).contains("Nobody has changed anything");
         payments.act(new Action(MARKUP, "saga skip", "saga " + MARKUP, ""), bound -> 1);
         console.database()
-                .execute("insert into orders.audit (who, what, about, why, count)"
+                .execute("insert into orders.operator_audit (who, what, about, why, count)"
                         + " select 'ada', 'retries now', '', '', i from generate_series(1, 50) i");
 
         var second = viewer.click(viewer.page("activity").expectFirst("a[rel=next]"));
@@ -178,6 +179,7 @@ class ActivityPagesTest {
             assertThat(reply.status()).isEqualTo(400);
             assertThat(reply.text()).contains("subjet", "subject");
         }
-        assertThat(console.database().count("select count(*) from orders.job")).isZero();
+        assertThat(console.database().count("select count(*) from orders.operator_job"))
+                .isZero();
     }
 }

@@ -139,7 +139,7 @@ class ShopInChromiumTest {
         press(Keys.ENTER);
         person.leaveBy(() -> press("added the template", Keys.ENTER)).sees("Replayed");
 
-        shop.awaitRows("email_service.audit where why = 'added the template'", 1);
+        shop.awaitRows("email_service.operator_audit where why = 'added the template'", 1);
         shop.awaitRows("email_service.message_history where event = 'HANDLED'", 1);
     }
 
@@ -170,7 +170,7 @@ class ShopInChromiumTest {
         person.confirm("cancel-retry", "tbody tr:first-child [data-opens^=cancel]", "sent by hand")
                 .sees("1 message");
 
-        shop.awaitRows("email_service.audit where what in ('retries now', 'retries cancel')", 2);
+        shop.awaitRows("email_service.operator_audit where what in ('retries now', 'retries cancel')", 2);
     }
 
     @Test
@@ -180,7 +180,7 @@ class ShopInChromiumTest {
                 .sees("Deleted");
         person.submit("tbody form[id^=send] button");
 
-        shop.awaitRows("payment_service.audit where what in ('outbox delete', 'outbox send')", 2);
+        shop.awaitRows("payment_service.operator_audit where what in ('outbox delete', 'outbox send')", 2);
     }
 
     @Test
@@ -196,7 +196,7 @@ class ShopInChromiumTest {
         person.submit("#start-form .primary").sees("The job has stopped").check("job");
 
         person.confirm("continue", "[data-opens=continue]", "restarted the mail server");
-        shop.awaitRows("email_service.job where state = 'STOPPED' and failed > 10", 1);
+        shop.awaitRows("email_service.operator_job where state = 'STOPPED' and failed > 10", 1);
         person.browser().driver().navigate().refresh();
         person.confirm("cancel-job", "[data-opens=cancel]", "it still fails").sees("The job was cancelled");
 
@@ -212,7 +212,7 @@ class ShopInChromiumTest {
         person.open(shop.saga(4720)).check("saga-running").confirm("retry", "[data-opens=retry]", "no reply");
         person.open(shop.saga(4721)).confirm("cancel-saga", "[data-opens=cancel]", "the customer called");
 
-        shop.awaitRows("order_service.audit where what like 'saga %'", 4);
+        shop.awaitRows("order_service.operator_audit where what like 'saga %'", 4);
     }
 
     @Test

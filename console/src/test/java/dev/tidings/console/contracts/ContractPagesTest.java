@@ -67,7 +67,7 @@ class ContractPagesTest {
         assertThat(operator.postJson("api/v1/contracts/retire", "{\"service\": \"orders\", \"queue\": \"old.queue\"}")
                         .status())
                 .isEqualTo(409);
-        assertThat(console.database().strings("select what || ': ' || why from orders.audit"))
+        assertThat(console.database().strings("select what || ': ' || why from orders.operator_audit"))
                 .containsExactly("contracts retire: replaced");
     }
 }

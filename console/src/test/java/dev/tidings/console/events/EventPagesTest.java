@@ -79,7 +79,7 @@ class EventPagesTest {
         await().until(() -> console.database().count("select count(*) from orders.event_parked") == 0);
         assertThat(handled).containsExactlyInAnyOrder("1", "a/b & c", "3");
         assertThat(operator.submit(one).status()).isEqualTo(409);
-        assertThat(console.database().strings("select about || ': ' || count from orders.audit order by id"))
+        assertThat(console.database().strings("select about || ': ' || count from orders.operator_audit order by id"))
                 .containsExactly(
                         "projection totals, stream order/a/b & c: 1", "projection totals, all parked streams: 2");
     }

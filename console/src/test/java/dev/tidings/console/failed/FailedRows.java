@@ -84,6 +84,6 @@ record FailedRows(TestDatabase database, String schema) {
 
     List<String> audit() {
         return database.strings(
-                "select concat_ws(' | ', who, what, about, why, count) from " + schema + ".audit order by id");
+                "select concat_ws(' | ', who, what, about, why, count) from " + schema + ".operator_audit order by id");
     }
 }

@@ -117,7 +117,8 @@ class FlowPagesTest {
         assertThat(operator.submit(resume, "why", "moved").notice()).startsWith("Resumed");
         assertThat(settled(operator, "").select(".finding")).isEmpty();
         assertThat(console.database()
-                        .strings("select concat_ws(', ', who, what, about, why) from orders.audit order by id"))
+                        .strings(
+                                "select concat_ws(', ', who, what, about, why) from orders.operator_audit order by id"))
                 .containsExactly(
                         "operator, subscriptions pause, queue mails.queue, <i>a move</i>",
                         "operator, subscriptions resume, queue mails.queue, moved");

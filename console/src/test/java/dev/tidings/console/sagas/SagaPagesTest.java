@@ -126,7 +126,7 @@ class SagaPagesTest {
 
         await().untilAsserted(() -> assertThat(steps(operator.click(overview.expectFirst("#troubled tbody a"))))
                 .startsWith("money: undone"));
-        assertThat(console.database().strings("select who || ', ' || what || ', ' || why from orders.audit"))
+        assertThat(console.database().strings("select who || ', ' || what || ', ' || why from orders.operator_audit"))
                 .containsExactly("operator, saga skip, refunded by hand");
     }
 
@@ -154,7 +154,7 @@ class SagaPagesTest {
                 .isEqualTo(409);
         assertThat(console.database().strings("select request from orders.saga"))
                 .containsExactly("RETRY");
-        assertThat(console.database().count("select count(*) from orders.audit"))
+        assertThat(console.database().count("select count(*) from orders.operator_audit"))
                 .isOne();
     }
 
@@ -173,7 +173,7 @@ class SagaPagesTest {
         assertThat(operator.postJson("api/v1/sagas/orders/" + new UUID(0, 2) + "/skip", why)
                         .status())
                 .isEqualTo(404);
-        assertThat(console.database().count("select count(*) from orders.audit"))
+        assertThat(console.database().count("select count(*) from orders.operator_audit"))
                 .isZero();
 
         operator.postJson("api/v1/" + SAGA + "/resume", why).ok();

@@ -26,7 +26,7 @@ public final class AuditTrail {
     private static final String PAGE = """
         select * from (
             select *, row_number() over (order by at desc, id desc) = {searched} as is_last, {matches} as matches
-              from (select * from {schema}.audit where (at, id) < (?::timestamptz, ?) {indexed}
+              from (select * from {schema}.operator_audit where (at, id) < (?::timestamptz, ?) {indexed}
                      order by at desc, id desc limit {searched}) searched) judged
          where matches or is_last order by at desc, id desc limit ?""".replace("{searched}", String.valueOf(SEARCHED));
 

@@ -9,9 +9,10 @@ import java.util.UUID;
 public final class JobEntries {
 
     private static final String ADD =
-            "insert into {schema}.audit (who, what, about, why, count, job) values (?, ?, ?, ?, ?, ?)";
+            "insert into {schema}.operator_audit (who, what, about, why, count, job) values (?, ?, ?, ?, ?, ?)";
 
-    private static final String RAISE = "update {schema}.audit set count = count + ? where job = ? and what = ?";
+    private static final String RAISE =
+            "update {schema}.operator_audit set count = count + ? where job = ? and what = ?";
 
     private JobEntries() {}
 

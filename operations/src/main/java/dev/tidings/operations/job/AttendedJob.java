@@ -15,7 +15,7 @@ public final class AttendedJob {
 
     private static final String NEXT_STEP = """
         select (extract(epoch from due_at - clock_timestamp()) * 1000000)::bigint
-          from {schema}.job where id = ? and state in ('COUNTING', 'RUNNING')""";
+          from {schema}.operator_job where id = ? and state in ('COUNTING', 'RUNNING')""";
 
     private static final Duration WHILE_LOCKED = Duration.ofMillis(10);
 

@@ -20,7 +20,7 @@ final class FrozenSet {
      * of {@code UnhandledFilter}.
      */
     private static final String COUNT = """
-        with j as materialized (select * from {schema}.job where id = ?),
+        with j as materialized (select * from {schema}.operator_job where id = ?),
              page as materialized ({page}),
              found as (
                  select array_agg(u.id order by u.id) as ids, count(*) as size, array_agg(distinct u.queue) as queues
@@ -31,8 +31,8 @@ final class FrozenSet {
                     and (j.subject is null or u.subject = j.subject) and (j.reason is null or u.reason = j.reason)
                     and (j.exception is null or u.exception = j.exception
                          or right(u.exception, length(j.exception) + 1) = '.' || j.exception and strpos(j.exception, '.') = 0)),
-             kept as (insert into {schema}.job_letters select j.id, j.total, f.ids from j, found f where f.size > 0)
-        update {schema}.job
+             kept as (insert into {schema}.operator_job_letters select j.id, j.total, f.ids from j, found f where f.size > 0)
+        update {schema}.operator_job job
            set total = total + f.size, counted_to = coalesce((select max(id) from page), counted_to),
                queues = array(select distinct q from unnest(job.queues || f.queues) q order by q limit 100),
                state = case when (select count(*) from page) < {size} then 'COUNTED' else state end,
@@ -51,7 +51,7 @@ final class FrozenSet {
     /** Selects ids from a place on. The slice ends with its row, so it may be shorter than asked for. */
     private static final String SLICE = """
         select unnest(slice) from (
-            select ids[(?::bigint - place + 1)::int : (?::bigint - place)::int] as slice from {schema}.job_letters
+            select ids[(?::bigint - place + 1)::int : (?::bigint - place)::int] as slice from {schema}.operator_job_letters
              where job = ? and place <= ? order by place desc limit 1) piece""";
 
     /**
@@ -89,7 +89,8 @@ final class FrozenSet {
     /** Returns 1 to {@code most} ids, from a place within the set. */
     List<Long> slice(long place, long most) throws SQLException {
         var ids = service.query(SLICE, row -> row.getLong(1), place, place + Math.min(most, PAGE), job, place);
-        if (ids.isEmpty()) throw new SQLException("the table job_letters lacks the letters of job " + job, "P0002");
+        if (ids.isEmpty())
+            throw new SQLException("the table operator_job_letters lacks the letters of job " + job, "P0002");
         return ids;
     }
 
@@ -105,7 +106,7 @@ final class FrozenSet {
     }
 
     void delete() throws SQLException {
-        service.update("delete from {schema}.job_letters where job = ?", job);
+        service.update("delete from {schema}.operator_job_letters where job = ?", job);
     }
 
     private @Nullable Long first(String sql, List<Long> ids) throws SQLException {

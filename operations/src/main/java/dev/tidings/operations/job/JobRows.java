@@ -39,7 +39,7 @@ final class JobRows {
                        (extract(epoch from clock_timestamp() - moved_at) * 1000)::bigint as still_ms,
                        (changed - changed_before) / greatest(1, extract(epoch from
                            case state when 'RUNNING' then clock_timestamp() else moved_at end - run_at)) as rate
-                  from {schema}.job {rest}) j
+                  from {schema}.operator_job {rest}) j
                left join lateral (select queue, attempts from {schema}.unhandled
                                    where id = j.waits_for and ended = 0 limit 1) u on true
          order by j.started_at desc, j.id desc""".replace("{interrupted}", IS_INTERRUPTED);

@@ -37,10 +37,10 @@ public final class JobRunner implements AutoCloseable {
 
     /** A role that may only read, or a replica, leaves the jobs to another console. */
     private static final String MAY_WRITE = """
-        has_table_privilege('{schema}.job', 'update') and current_setting('transaction_read_only') = 'off'""";
+        has_table_privilege('{schema}.operator_job', 'update') and current_setting('transaction_read_only') = 'off'""";
 
     private static final String ACTIVE = """
-        select id, (extract(epoch from due_at - clock_timestamp()) * 1000000)::bigint from {schema}.job
+        select id, (extract(epoch from due_at - clock_timestamp()) * 1000000)::bigint from {schema}.operator_job
          where state in ('COUNTING', 'RUNNING') and not attended and {may write}
          order by due_at limit 20""".replace("{may write}", MAY_WRITE);
 
@@ -48,12 +48,12 @@ public final class JobRunner implements AutoCloseable {
 
     /** The pauses double up to a minute. After ten failures, a running job waits for a person; a count expires. */
     private static final String FAILED = """
-        update {schema}.job
+        update {schema}.operator_job
            set error = ?, errors = errors + 1,
                due_at = clock_timestamp() + least(60, 2 ^ least(errors, 6)) * interval '1 s',
                stop = case when errors >= 9 and state = 'RUNNING' then 'ERROR' end,
                state = case when errors >= 9 and state = 'RUNNING' then 'STOPPED' else state end
-         where id = (select id from {schema}.job where id = ? and state in ('COUNTING', 'RUNNING')
+         where id = (select id from {schema}.operator_job where id = ? and state in ('COUNTING', 'RUNNING')
                         for no key update skip locked)""";
 
     private final Supplier<List<Service>> services;

@@ -23,27 +23,28 @@ import org.jspecify.annotations.Nullable;
 public final class Jobs {
 
     private static final String CREATE = """
-        insert into {schema}.job (id, verb, state, attended, about, ids, queue, type, subject, reason, exception,
+        insert into {schema}.operator_job (id, verb, state, attended, about, ids, queue, type, subject, reason, exception,
                                   older_than_ms, younger_than_ms, who, per_second, stop_above)
         values (?, ?, 'COUNTING', ?, ?, ?::bigint[], ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing""";
 
     private static final String START = """
-        update {schema}.job
+        update {schema}.operator_job
            set state = 'RUNNING', who = ?, why = ?, per_second = ?, stop_above = ?, ids = null,
                on_trial = verb = 'REPLAY' and not attended,
                started_at = clock_timestamp(), run_at = clock_timestamp(), moved_at = clock_timestamp(),
                due_at = clock_timestamp()
          where id = ? and state = 'COUNTED' and total > 0 and moved_at > clock_timestamp() - interval '1 hour'""";
 
-    private static final String LOCK = "select run, failed_before from {schema}.job where id = ? for no key update";
+    private static final String LOCK =
+            "select run, failed_before from {schema}.operator_job where id = ? for no key update";
 
     private static final String CANCEL = """
-        update {schema}.job
+        update {schema}.operator_job
            set state = 'CANCELLED', ids = null, failed = greatest(failed, ?), moved_at = clock_timestamp()
          where id = ?""";
 
     private static final String CONTINUE = """
-        update {schema}.job
+        update {schema}.operator_job
            set state = 'RUNNING', attended = false, stop = null, error = null, errors = 0, on_trial = verb = 'REPLAY',
                run = gen_random_uuid(), changed_before = changed, failed = greatest(failed, ?),
                failed_before = greatest(failed, ?),
@@ -51,7 +52,7 @@ public final class Jobs {
          where id = ?""";
 
     /** Letters that were under way at a stop may fail after it. */
-    private static final String LATE_FAILURES = "select run, failed_before from {schema}.job where id = ?";
+    private static final String LATE_FAILURES = "select run, failed_before from {schema}.operator_job where id = ?";
 
     private static final int MOST_UNFINISHED = 100;
 

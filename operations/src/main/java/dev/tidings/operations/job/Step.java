@@ -49,12 +49,12 @@ final class Step {
         select verb, state, attended, about, ids is not null as by_ids, as_of, total, who, why, per_second, stop_above,
                taken, settled, changed, failed, run, changed_before, failed_before, on_trial,
                (extract(epoch from clock_timestamp() - moved_at) * 1000)::bigint as still_ms
-          from {schema}.job where id = ? and state in ('COUNTING', 'RUNNING') and due_at <= clock_timestamp()
+          from {schema}.operator_job where id = ? and state in ('COUNTING', 'RUNNING') and due_at <= clock_timestamp()
            for no key update skip locked""";
 
     /** The next step is due a pause after this one was, so the time of a step does not lower the rate. */
     private static final String SAVE = """
-        update {schema}.job
+        update {schema}.operator_job
            set state = ?, stop = ?, taken = ?, settled = ?, changed = ?, failed = ?, on_trial = ?, waits_for = ?,
                moved_at = case when ? then clock_timestamp() else moved_at end, errors = 0, error = null,
                due_at = greatest(due_at, now() - interval '20 ms') + ? * interval '1 microsecond'

@@ -23,7 +23,7 @@ class AuditTrailTest {
 
     @Test
     void pages_over_several_services_show_each_row_once_even_at_equal_times() throws SQLException {
-        own.execute("insert into {schema}.audit (at, who, what, about, why, count)"
+        own.execute("insert into {schema}.operator_audit (at, who, what, about, why, count)"
                 + " select '2026-01-01Z'::timestamptz + i / 2 * interval '1 s', 'ada', 'saga skip', '', '', i"
                 + " from generate_series(0, 3) i");
         var services = List.of(
@@ -45,7 +45,7 @@ class AuditTrailTest {
     void a_search_stops_at_its_limit_and_the_next_page_goes_on_from_there() throws SQLException {
         own.service().act(new Action("grace", "saga skip", "saga Order\0 100%", ""), bound -> 1);
         own.execute(
-                "insert into {schema}.audit (who, what, about, why, count) select 'ada', 'saga skip', 'order', '', 1"
+                "insert into {schema}.operator_audit (who, what, about, why, count) select 'ada', 'saga skip', 'order', '', 1"
                         + " from generate_series(1, " + AuditTrail.SEARCHED + ")");
         var services = List.of(own.service());
         var byText = new Filter(null, "saga skip", "order\0 100%", null);

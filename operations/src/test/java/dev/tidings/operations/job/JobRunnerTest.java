@@ -40,7 +40,7 @@ class JobRunnerTest {
         }
 
         assertThat(job(id).progress().skipped()).isZero();
-        assertThat(own.texts("select count from {schema}.audit")).containsExactly("4000");
+        assertThat(own.texts("select count from {schema}.operator_audit")).containsExactly("4000");
     }
 
     @Test
@@ -48,7 +48,7 @@ class JobRunnerTest {
         own.dead(1);
         started(id);
         own.refuse("update on unhandled");
-        own.execute("update {schema}.job set errors = 9");
+        own.execute("update {schema}.operator_job set errors = 9");
 
         try (var runner = runner()) {
             await().until(() -> job(id).state() == State.STOPPED);
@@ -67,7 +67,7 @@ class JobRunnerTest {
         jobs().create(id, Verb.DISCARD, ALL.subject("user-1"), "ada", true);
         Step.run(own.service(), id, true);
         jobs().begin(id, "ada", "obsolete", ReplayPace.DEFAULT);
-        own.execute("update {schema}.job set moved_at = now() - interval '1 min'");
+        own.execute("update {schema}.operator_job set moved_at = now() - interval '1 min'");
         var other = UUID.randomUUID();
         jobs().count(other, Verb.DISCARD, ALL.subject("user-2"), "ada");
         jobs().start(other, "ada", "obsolete", ReplayPace.DEFAULT);
@@ -91,20 +91,20 @@ class JobRunnerTest {
             jobs().cancel(each, "ada", "");
         }
         jobs().count(UUID.randomUUID(), Verb.REPLAY, ALL, "ada");
-        own.execute("update {schema}.job set moved_at = now() - interval '2 hours';"
-                + " update {schema}.job set moved_at = now() - interval '91 days' where id = '" + old + "'");
+        own.execute("update {schema}.operator_job set moved_at = now() - interval '2 hours';"
+                + " update {schema}.operator_job set moved_at = now() - interval '91 days' where id = '" + old + "'");
         auditRows(10_001, 401);
         auditRows(1, 399);
 
         try (var runner = runner()) {
             await().until(() -> {
                 runner.wake(own.service());
-                return own.count("audit") == 3;
+                return own.count("operator_audit") == 3;
             });
         }
 
-        assertThat(own.texts("select id from {schema}.job")).containsExactly(id.toString());
-        assertThat(own.count("job_letters")).isZero();
+        assertThat(own.texts("select id from {schema}.operator_job")).containsExactly(id.toString());
+        assertThat(own.count("operator_job_letters")).isZero();
     }
 
     @Test
@@ -115,12 +115,12 @@ class JobRunnerTest {
                 .inbox()
                 .keep(Map.of(), Duration.ofDays(7));
 
-        assertThat(own.count("audit")).isZero();
+        assertThat(own.count("operator_audit")).isZero();
     }
 
     private void auditRows(int many, int days) {
-        own.execute("insert into {schema}.audit (at, who, what, about, why, count) select now() - interval '" + days
-                + " days', 'ada', 'saga skip', '', '', 1 from generate_series(1, " + many + ")");
+        own.execute("insert into {schema}.operator_audit (at, who, what, about, why, count) select now() - interval '"
+                + days + " days', 'ada', 'saga skip', '', '', 1 from generate_series(1, " + many + ")");
     }
 
     private JobRunner runner() {

@@ -52,7 +52,7 @@ class JobsTest {
                             .total())
                     .as("%s", filter)
                     .isEqualTo(own.service().store().deadLetters().count(filter));
-        assertThat(own.count("unhandled where state <> 'DEAD'") + own.count("audit"))
+        assertThat(own.count("unhandled where state <> 'DEAD'") + own.count("operator_audit"))
                 .isZero();
     }
 
@@ -71,7 +71,7 @@ class JobsTest {
         assertThat(step().state()).isEqualTo(State.DONE);
         assertThat(own.texts("select id from {schema}.unhandled where state = 'DEAD' order by id"))
                 .containsExactly("1", "4");
-        assertThat(own.count("job_letters")).isZero();
+        assertThat(own.count("operator_job_letters")).isZero();
     }
 
     @Test
@@ -110,7 +110,7 @@ class JobsTest {
     void a_job_says_when_nobody_runs_its_steps() throws SQLException {
         own.dead(1);
         started(Verb.DISCARD, FAST);
-        own.execute("update {schema}.job set due_at = now() - interval '1 min'");
+        own.execute("update {schema}.operator_job set due_at = now() - interval '1 min'");
 
         assertThat(cause()).isEqualTo(Cause.NO_RUNNER);
     }
@@ -170,13 +170,13 @@ class JobsTest {
     void a_step_earns_its_pause_and_no_step_runs_during_it() throws SQLException {
         own.dead(2);
         started(Verb.REPLAY, ReplayPace.DEFAULT.perSecond(1));
-        own.execute("update {schema}.job set due_at = '2000-01-01'");
+        own.execute("update {schema}.operator_job set due_at = '2000-01-01'");
 
         Step.run(own.service(), id, false);
 
-        assertThat(own.count("job where changed = 1 and due_at > run_at + interval '900 ms'"))
+        assertThat(own.count("operator_job where changed = 1 and due_at > run_at + interval '900 ms'"))
                 .isOne();
-        own.execute("update {schema}.job set due_at = now() + interval '1 hour'");
+        own.execute("update {schema}.operator_job set due_at = now() + interval '1 hour'");
         assertThat(Step.run(own.service(), id, false)).isFalse();
     }
 
@@ -215,14 +215,14 @@ class JobsTest {
         own.dead(5);
         started(Verb.REPLAY, FAST);
 
-        for (var change : List.of("insert on audit", "update on job")) {
+        for (var change : List.of("insert on operator_audit", "update on operator_job")) {
             own.refuse(change);
             assertThatThrownBy(() -> Step.run(own.service(), id, false)).hasMessageContaining("disk full");
             own.allow();
         }
 
         assertThat(own.count("unhandled where state = 'DEAD'")).isEqualTo(5);
-        assertThat(job().progress().changed() + own.count("audit")).isZero();
+        assertThat(job().progress().changed() + own.count("operator_audit")).isZero();
     }
 
     @Test
@@ -264,7 +264,7 @@ class JobsTest {
         jobs().count(id, Verb.REPLAY, ALL, "grace");
         var again = jobs().start(id, "grace", "again", ReplayPace.DEFAULT);
 
-        assertThat(List.of(again.who(), again.progress().total(), own.count("job")))
+        assertThat(List.of(again.who(), again.progress().total(), own.count("operator_job")))
                 .isEqualTo(List.of("ada", 3L, 1L));
         assertThatThrownBy(() -> jobs().count(id, Verb.DISCARD, ALL, "ada")).hasMessageContaining("Use a new id");
     }
@@ -306,13 +306,13 @@ class JobsTest {
     }
 
     private Job step() throws SQLException {
-        own.execute("update {schema}.job set due_at = now()");
+        own.execute("update {schema}.operator_job set due_at = now()");
         Step.run(own.service(), id, false);
         return job();
     }
 
     private void age(String interval) {
-        own.execute("update {schema}.job set moved_at = moved_at - interval '" + interval + "'");
+        own.execute("update {schema}.operator_job set moved_at = moved_at - interval '" + interval + "'");
     }
 
     private void succeed() {
@@ -325,6 +325,6 @@ class JobsTest {
     }
 
     private List<String> trail() throws SQLException {
-        return own.texts("select concat_ws(' ', who, what, count) from {schema}.audit order by at");
+        return own.texts("select concat_ws(' ', who, what, count) from {schema}.operator_audit order by at");
     }
 }

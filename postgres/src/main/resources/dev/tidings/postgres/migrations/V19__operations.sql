@@ -2,7 +2,7 @@
 
 -- A row commits with the change that it records. It holds no body of a message. The key begins with the time, so the
 -- trails of several services merge, and a sequence that is behind after a move of the database does no harm.
-create table audit (
+create table operator_audit (
     id    bigint      generated always as identity,
     at    timestamptz not null default clock_timestamp(),
     who   text        not null,
@@ -15,12 +15,12 @@ create table audit (
     primary key (at, id)
 );
 
-create index audit_who on audit (who, at, id);
-create index audit_what on audit (what, at, id);
-create index audit_job on audit (job) where job is not null;
+create index operator_audit_who on operator_audit (who, at, id);
+create index operator_audit_what on operator_audit (what, at, id);
+create index operator_audit_job on operator_audit (job) where job is not null;
 
 -- A replay or a discard of many dead letters. Each step locks this row, and commits its progress with its change.
-create table job (
+create table operator_job (
     id             uuid        primary key,
     verb           text        not null check (verb in ('REPLAY', 'DISCARD')),
     -- COUNTING: collects its letters. COUNTED: waits for a person's consent. STOPPED: a person may continue it.
@@ -70,13 +70,13 @@ create table job (
 ) with (fillfactor = 50);
 
 -- Only the first and the last step of a job change a column of these indexes.
-create index job_unfinished on job (started_at, id) where state in ('RUNNING', 'STOPPED');
-create index job_active on job (id) where state in ('COUNTING', 'RUNNING') and not attended;
-create index job_started on job (started_at, id) where started_at is not null;
+create index operator_job_unfinished on operator_job (started_at, id) where state in ('RUNNING', 'STOPPED');
+create index operator_job_active on operator_job (id) where state in ('COUNTING', 'RUNNING') and not attended;
+create index operator_job_started on operator_job (started_at, id) where started_at is not null;
 
 -- The frozen set of a job: ids of unhandled in rising order, some thousands in a row. place is that of the first id.
-create table job_letters (
-    job   uuid     not null references job on delete cascade,
+create table operator_job_letters (
+    job   uuid     not null references operator_job on delete cascade,
     place bigint   not null,
     ids   bigint[] not null,
     primary key (job, place)
@@ -92,13 +92,13 @@ declare
     jobs int;
     entries int;
 begin
-    delete from job where id = any(array(
-        select j.id from job j
+    delete from operator_job where id = any(array(
+        select j.id from operator_job j
          where j.moved_at < by_now - case when j.started_at is null then interval '1 hour' else interval '90 days' end
          limit 100 for update skip locked));
     get diagnostics jobs = row_count;
-    delete from audit where ctid = any(array(
-        select a.ctid from audit a where a.at < by_now - interval '400 days' order by a.at limit 10000 for update skip locked));
+    delete from operator_audit where ctid = any(array(
+        select a.ctid from operator_audit a where a.at < by_now - interval '400 days' order by a.at limit 10000 for update skip locked));
     get diagnostics entries = row_count;
     return jobs + entries;
 end $$;
@@ -314,7 +314,7 @@ create function troubles(bound int)
         union all
         -- The command line reports the jobs that it runs itself.
         select 'job-stalled', '', count(*), null, why, null
-          from (select case state when 'STOPPED' then 'stopped' else 'no progress for a minute' end as why from job
+          from (select case state when 'STOPPED' then 'stopped' else 'no progress for a minute' end as why from operator_job
                  where started_at is not null and not attended
                    and (state = 'STOPPED' or state = 'RUNNING' and moved_at < now() - interval '1 minute') limit bound) j
          group by why
@@ -338,7 +338,7 @@ $$;
 -- change anything on a person's behalf may add to the audit trail, and one that may retire a queue may delete its record.
 do $$
 declare
-    new_tables constant text := 'audit, job, job_letters, instance_trouble, '
+    new_tables constant text := 'operator_audit, operator_job, operator_job_letters, instance_trouble, '
                                 'service_queue, service_binding, service_publication, service_saga_step';
     new_functions constant text := 'operations_forget, troubles';
     statement text;
@@ -351,7 +351,7 @@ begin
                    when c.relname = 'unhandled' and a.privilege_type = 'SELECT' then 'grant select on %1$s to %2$s'
                    when a.privilege_type not in ('INSERT', 'UPDATE', 'DELETE') then null
                    when c.relname = 'unhandled' then 'grant insert, update, delete on %1$s to %2$s'
-                   else 'grant insert on audit to %2$s' end) needed (statement)
+                   else 'grant insert on operator_audit to %2$s' end) needed (statement)
          where c.oid = any(array['unhandled', 'saga', 'subscription_pause', 'event_projection', 'event_parked',
                                  'personal_key', 'announcement', 'outbox', 'scheduled']::regclass[])
            and a.grantee <> quote_ident(current_user)::regrole and needed.statement is not null

@@ -32,9 +32,9 @@ final class TestTables {
             "event_tag",
             "event_state",
             "event_parked",
-            "job_letters",
-            "job",
-            "audit",
+            "operator_job_letters",
+            "operator_job",
+            "operator_audit",
             "personal_key");
 
     /** One statement has one snapshot, so it cannot miss work that moves between tables. Failures have a key. */
