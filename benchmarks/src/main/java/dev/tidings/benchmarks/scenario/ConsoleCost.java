@@ -81,11 +81,12 @@ public final class ConsoleCost implements Scenario {
         var times = new PageTimes(console, client, Math.clamp((long) plan.seconds(), 1, LOADS));
         var competitors = new ArrayList<>(pages.stream().map(times::of).toList());
         competitors.add(times.ofSample());
+        if (times.loads() == LOADS) for (var warmUp : competitors) warmUp.turn().take();
         var series = Rounds.allCounted(this, plan).of(competitors);
         var explanation = String.format(
                 Locale.ROOT,
                 "%,d rows: %s. A message is one load of a page with its data; CPU is that of the console and its"
-                        + " sessions. The first load of each page does not count; the slowest was \"%s\", %.0f ms. %s.",
+                        + " sessions. A warm-up does not count; its slowest first load was \"%s\", %.0f ms. %s.",
                 plan.rows(),
                 TroubledServices.SPREAD,
                 slowest,

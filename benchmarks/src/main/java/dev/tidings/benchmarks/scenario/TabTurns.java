@@ -63,7 +63,7 @@ final class TabTurns {
         double took = (System.nanoTime() - began) / 1e9;
         var cpu = console.cpu().since(before);
         uses.add(new Use(polls / took, cpu.jvmNanos() / 1e6 / took, cpu.sessionNanos() / 1e6 / took));
-        most = Math.max(most, measured.messages());
+        most = Math.max(most, (long) (measured.rate() * seconds));
         queue.stage().purge();
         return measured;
     }
