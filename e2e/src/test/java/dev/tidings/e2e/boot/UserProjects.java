@@ -34,6 +34,7 @@ final class UserProjects {
             Files.copy(
                     Tools.ROOT.resolve(module).resolve("pom.xml"),
                     Files.createDirectories(copies.resolve(module)).resolve("pom.xml"));
+        Files.createDirectories(copies.resolve("console/src/main/jte")); // jte's plug-in cannot be skipped
         var version =
                 VERSION.matcher(parent).results().findFirst().orElseThrow().group(1);
         for (var boot : projects) writePom(boot, version);
