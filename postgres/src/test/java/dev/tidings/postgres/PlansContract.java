@@ -171,6 +171,7 @@ interface PlansContract {
                         "inbox_forget",
                         "lock_subject",
                         "message_history_forget",
+                        "operations_forget",
                         "outbox_obstacle",
                         "saga_begin",
                         "store_version",
