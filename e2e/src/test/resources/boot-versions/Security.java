@@ -5,6 +5,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 
 /** Only the console needs a login. */
 @Configuration(proxyBeanMethods = false)
@@ -12,7 +13,8 @@ public class Security {
 
     @Bean
     SecurityFilterChain console(HttpSecurity http) throws Exception {
-        return http.securityMatcher("/tidings/**")
+        // On Boot 3.5, a plain text would be matched only below the path of the servlet.
+        return http.securityMatcher(PathPatternRequestMatcher.withDefaults().matcher("/tidings/**"))
                 .authorizeHttpRequests(requests -> requests.anyRequest().authenticated())
                 .httpBasic(Customizer.withDefaults())
                 .build();
