@@ -38,7 +38,8 @@ public final class Migrations {
             "V16__another_server.sql",
             "V17__bounded_work.sql",
             "V18__recurrence.sql",
-            "V19__operations.sql");
+            "V19__operations.sql",
+            "V20__less_work.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema
