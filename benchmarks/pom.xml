@@ -27,6 +27,7 @@
     <perf-test.version>2.22.1</perf-test.version>
     <spring-amqp.version>4.1.2</spring-amqp.version>
     <spring-framework.version>7.0.10</spring-framework.version>
+    <spring-modulith.version>2.1.1</spring-modulith.version>
     <transaction-outbox.version>4.2.268</transaction-outbox.version>
     <xchart.version>3.8.8</xchart.version>
   </properties>
@@ -47,6 +48,11 @@
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-jdbc</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-sql</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
       <dependency>
@@ -184,6 +190,32 @@
       <groupId>org.springframework.amqp</groupId>
       <artifactId>spring-rabbit</artifactId>
       <version>${spring-amqp.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-amqp</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-events-jdbc</artifactId>
+      <version>${spring-modulith.version}</version>
+      <exclusions>
+        <!-- Spring brings commons-logging, which has the same classes. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>jcl-over-slf4j</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-events-jackson</artifactId>
+      <version>${spring-modulith.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-spring-boot-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>com.rabbitmq</groupId>

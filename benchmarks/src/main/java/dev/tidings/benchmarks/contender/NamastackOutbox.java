@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.contender;
 
+import dev.tidings.benchmarks.service.AutoConfigurations;
 import io.namastack.outbox.Outbox;
 import io.namastack.outbox.OutboxRecordRepository;
 import io.namastack.outbox.handler.OutboxRecordMetadata;
@@ -68,6 +69,7 @@ final class NamastackOutbox implements Contender {
                 .getEnvironment()
                 .getPropertySources()
                 .addFirst(new MapPropertySource("benchmark", tuning.properties));
+        application.getEnvironment().getPropertySources().addFirst(AutoConfigurations.only("io.namastack."));
         application.registerBean(DataSource.class, () -> place.pool(tuning.connections, tuning.schema));
         application.registerBean(Handler.class, () -> new Handler(broker));
         application.registerBean(Counting.class, () -> new Counting(writers));
