@@ -13,6 +13,7 @@ import dev.tidings.benchmarks.scenario.Backlog;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.Both;
 import dev.tidings.benchmarks.scenario.Bystanders;
+import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.ConsoleCost;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
@@ -90,6 +91,7 @@ public final class Bench implements Callable<Integer> {
             new Startup(),
             new OutboxRate(),
             new Once(),
+            new CommitToEffect(),
             new MonitoringCost(),
             new EventAppends(),
             new EventCases(),

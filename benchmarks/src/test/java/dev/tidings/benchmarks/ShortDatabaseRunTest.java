@@ -7,6 +7,7 @@ import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Backlog;
 import dev.tidings.benchmarks.scenario.BenchPlan;
+import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.ConsoleCost;
 import dev.tidings.benchmarks.scenario.EventAppends;
 import dev.tidings.benchmarks.scenario.HeldSnapshot;
@@ -49,6 +50,22 @@ class ShortDatabaseRunTest {
                         "Transaction Outbox");
         assertThat(rounds(outcome))
                 .allSatisfy(round -> assertThat(round.messages()).isPositive());
+    }
+
+    /** The scenario fails if a commit has no effect, or two. Each turn has at least one commit. */
+    @Test
+    void commits_of_one_spring_service_take_effect_in_another() throws Exception {
+        var outcomes = new CommitToEffect().run(new BenchPlan(0.5, 1).warmedAtMost(0));
+
+        assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
+            assertThat(contenders(outcome)).containsExactly("Spring stack", "Tidings", "Tidings, batched(50)");
+            assertThat(rounds(outcome))
+                    .allSatisfy(round -> assertThat(round.messages()).isPositive());
+        });
+        assertThat(outcomes.getFirst().series().getFirst().settings())
+                .contains("Spring Modulith 2.", "publisher-confirm-type=correlated");
+        assertThat(rounds(outcomes.getLast()))
+                .allSatisfy(round -> assertThat(round.p99Nanos()).isPositive());
     }
 
     @Test

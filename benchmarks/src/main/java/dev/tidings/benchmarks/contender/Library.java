@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.contender;
 
+import dev.tidings.benchmarks.service.Service;
 import java.util.List;
 
 /** The contenders that run in a {@link Worker}. */
@@ -60,6 +61,30 @@ public enum Library {
         @Override
         Contender at(Place place) {
             return SpringAmqp.withJson(place.broker());
+        }
+    },
+    MODULITH("Spring stack") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.MODULITH, place);
+        }
+    },
+    RABBIT_LISTENER("Spring stack") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.LISTENER, place);
+        }
+    },
+    STARTER_PUBLISHER("Tidings") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.PUBLISHER, place);
+        }
+    },
+    STARTER_SUBSCRIBER("Tidings") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.SUBSCRIBER, place);
         }
     },
     OUTBOX("Tidings") {

@@ -1,0 +1,117 @@
+package dev.tidings.benchmarks.contender;
+
+import dev.tidings.benchmarks.service.Books;
+import dev.tidings.benchmarks.service.Deposits;
+import dev.tidings.benchmarks.service.Service;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** One of two Spring Boot services. It runs for all turns, and meets the other one in a {@link SharedTurn}. */
+public final class ServiceContender implements Contender {
+
+    /** Limit of events without their effect. More would let a publisher run away from a slow subscriber. */
+    public static final int UNDER_WAY = 1_000;
+
+    /** Short beside the time in which {@link #UNDER_WAY} events pass. */
+    private static final long PAUSE_NANOS = 5_000_000;
+
+    private final Service service;
+    private final SharedTurn turn;
+    private final ConfigurableApplicationContext application;
+    private volatile Tally effects = new Tally();
+
+    ServiceContender(Service service, Place place) throws IOException {
+        this.service = service;
+        this.turn = SharedTurn.ofBenchmark();
+        this.application = service.start(
+                Map.of(
+                        "spring.datasource.url", place.jdbcUrl(),
+                        "spring.datasource.username", place.user(),
+                        "spring.datasource.password", place.password(),
+                        "spring.rabbitmq.addresses", place.broker().toString(),
+                        "tidings.broker.uri", place.broker().toString(),
+                        "tidings.store.schema", service == Service.SUBSCRIBER ? Schemas.READER : Schemas.SCHEMA),
+                this::tookEffect);
+    }
+
+    /** Counts commits, and returns when each has its effect. So the cost includes the sending of the last events. */
+    @Override
+    public void publish(Pace pace, Tally tally) throws Exception {
+        var deposits = application.getBean(Deposits.class);
+        var numbers = new AtomicLong();
+        tally.begin();
+        long began = System.nanoTime();
+        try (var threads = Executors.newFixedThreadPool(Writers.COUNT)) {
+            var writers = new ArrayList<Future<?>>();
+            for (int i = 0; i < Writers.COUNT; i++)
+                writers.add(threads.submit(() -> write(deposits, numbers, began, pace, tally)));
+            for (var writer : writers) writer.get();
+        }
+        awaitEffects(tally.messages());
+    }
+
+    /** At a steady pace, an event carries the time at which it was due. So a late start counts as latency. */
+    private void write(Deposits deposits, AtomicLong numbers, long began, Pace pace, Tally commits) {
+        long end = began + (long) (pace.seconds() * 1e9);
+        while (true) {
+            long number = numbers.getAndIncrement();
+            long due = pace.isSteady() ? began + number * 1_000_000_000 / pace.perSecond() : System.nanoTime();
+            if (due - end >= 0 && number > 0) return;
+            for (long early = due - System.nanoTime(); early > 0; early = due - System.nanoTime())
+                LockSupport.parkNanos(early);
+            awaitEffects(number + 1 - UNDER_WAY);
+            deposits.make(Books.account(number), due, turn.isBatched());
+            commits.allDone(1);
+        }
+    }
+
+    /** Waits while effects keep arriving. */
+    private void awaitEffects(long wanted) {
+        long seen = -1;
+        long deadline = 0;
+        for (long now = turn.effects(); now < wanted; now = turn.effects()) {
+            if (now != seen) deadline = System.nanoTime() + Load.PATIENCE.toNanos();
+            else if (System.nanoTime() - deadline > 0)
+                throw new BenchException("only " + now + " of " + wanted + " events took effect, and none in the last "
+                        + Load.PATIENCE.toSeconds() + " s.");
+            seen = now;
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    /** The service always subscribes. A turn only changes where its effects count. */
+    @Override
+    public Consuming consume(Tally tally) {
+        effects = tally;
+        return () -> {};
+    }
+
+    private void tookEffect(long dueAt) {
+        var tally = effects;
+        if (turn.isTimed()) tally.took(System.nanoTime() - dueAt);
+        tally.beginAt(dueAt);
+        tally.allDone(1);
+        turn.addEffect();
+    }
+
+    @Override
+    public String publishing() {
+        return service.description();
+    }
+
+    @Override
+    public String consuming() {
+        return service.description();
+    }
+
+    @Override
+    public void close() {
+        application.close();
+    }
+}

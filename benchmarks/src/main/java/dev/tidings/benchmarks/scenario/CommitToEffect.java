@@ -1,0 +1,154 @@
+package dev.tidings.benchmarks.scenario;
+
+import dev.tidings.benchmarks.contender.BenchException;
+import dev.tidings.benchmarks.contender.Library;
+import dev.tidings.benchmarks.contender.Load;
+import dev.tidings.benchmarks.contender.Pace;
+import dev.tidings.benchmarks.contender.ServiceContender;
+import dev.tidings.benchmarks.contender.SharedTurn;
+import dev.tidings.benchmarks.contender.Writers;
+import dev.tidings.benchmarks.report.Measurement;
+import dev.tidings.benchmarks.report.ScenarioResult;
+import dev.tidings.benchmarks.report.Series;
+import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.benchmarks.service.Books;
+import dev.tidings.benchmarks.service.Service;
+import dev.tidings.benchmarks.service.SpringStack;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+
+/** Measures the whole way from a commit in one Spring Boot service to the committed effect in another. */
+public final class CommitToEffect implements Scenario {
+
+    private static final String BASELINE = Library.MODULITH.label();
+
+    private static final List<Library> SERVICES =
+            List.of(Library.RABBIT_LISTENER, Library.MODULITH, Library.STARTER_SUBSCRIBER, Library.STARTER_PUBLISHER);
+
+    private static final String LACKS = ". Unlike Tidings, it sends the events of a subject in any order, sends again"
+            + " only after a restart, redelivers a failed message at once and without end, and never deletes its rows"
+            + " against duplicates.";
+
+    /** Length of a turn for latencies, as a share of a turn for rates. */
+    private static final double LATENCY_SHARE = 0.6;
+
+    /** Share of a turn whose latencies do not count, because sessions plan their statements again on emptied tables. */
+    private static final double LEAD_IN_SHARE = 0.2;
+
+    /** Commits, effects, and accounts for which they differ. */
+    private static final String BALANCE = """
+        select sum(s.deposits) || ' commits, ' || sum(r.deposits) || ' effects, '
+               || count(*) filter (where s.deposits <> r.deposits) || ' accounts differ'
+          from %s s join %s r using (account)""".formatted(Books.SENT, Books.RECEIVED);
+
+    @Override
+    public String name() {
+        return "commit-to-effect";
+    }
+
+    @Override
+    public String description() {
+        return "from a commit in one Spring service to the effect in another, beside the usual Spring stack";
+    }
+
+    @Override
+    public List<ScenarioResult> run(BenchPlan plan) throws Exception {
+        try (var database = DatabaseStage.open(plan);
+                var stage = Stage.withoutRollOver();
+                var shared = SharedTurn.create()) {
+            database.execute(Books.script(Books.SENT));
+            database.execute(Books.script(Books.RECEIVED));
+            database.execute(SpringStack.TABLES);
+            try (var crew = Crew.of(SERVICES, database.place(stage.uri()))) {
+                var turns = new Turns(database, shared, crew);
+                var rates = new Rounds(this, plan).of(turns.at(new Pace(plan.seconds(), 0)));
+                int half = Math.max(1, (int) (medianRate(rates.getFirst()) / 2));
+                var tails = Rounds.allCounted(this, plan).of(turns.at(new Pace(plan.seconds() * LATENCY_SHARE, half)));
+                return List.of(
+                        ScenarioResult.ofRates(name(), ofRates() + database.settings() + ".", BASELINE, rates),
+                        ScenarioResult.ofTails(name() + " latency", ofTails(half), BASELINE, tails));
+            }
+        }
+    }
+
+    private String ofRates() {
+        return description() + ". Each transaction of " + Writers.COUNT + " threads changes a row and publishes "
+                + Load.BODY_BYTES + " bytes, and each effect changes a row; at most " + ServiceContender.UNDER_WAY
+                + " events under way. Committed effects a second, with the cost of both JVMs. ";
+    }
+
+    private static String ofTails(int perSecond) {
+        return String.format(
+                Locale.ROOT,
+                "%,d events a second, half of the rate of the Spring stack: from when the publisher's transaction was"
+                        + " due until the subscriber's has committed.",
+                perSecond);
+    }
+
+    private static double medianRate(Series series) {
+        var rates =
+                series.rounds().stream().mapToDouble(Measurement::rate).sorted().toArray();
+        return (rates[(rates.length - 1) / 2] + rates[rates.length / 2]) / 2;
+    }
+
+    private static final class Turns {
+
+        private final DatabaseStage database;
+        private final SharedTurn shared;
+        private final Hop spring;
+        private final Hop tidings;
+        private long commits; // of all turns
+
+        Turns(DatabaseStage database, SharedTurn shared, Crew crew) {
+            this.database = database;
+            this.shared = shared;
+            this.spring = new Hop(crew.worker(Library.MODULITH), crew.worker(Library.RABBIT_LISTENER));
+            this.tidings = new Hop(crew.worker(Library.STARTER_PUBLISHER), crew.worker(Library.STARTER_SUBSCRIBER));
+        }
+
+        /** Returns the baseline first. */
+        List<Competitor> at(Pace pace) {
+            var name = Library.STARTER_PUBLISHER.label();
+            return List.of(
+                    new Competitor(BASELINE, spring.settings() + LACKS, () -> take(spring, pace, false)),
+                    new Competitor(name, tidings.settings(), () -> take(tidings, pace, false)),
+                    new Competitor(
+                            name + ", batched(" + Service.BATCH + ")",
+                            tidings.settings() + ", but batched=" + Service.BATCH,
+                            () -> take(tidings, pace, true)));
+        }
+
+        /** A turn lasts from its first transaction to its last effect, so that no work is left out. */
+        private Measurement take(Hop services, Pace pace, boolean batched) throws SQLException {
+            tidy();
+            shared.begin(batched, untimed(pace));
+            services.consumer().consume();
+            services.consumer().soFar(); // its answer shows that the subscriber counts
+            var published = services.publisher().publish(pace);
+            var effects = services.consumer().until(published.messages());
+            commits += published.messages();
+            requireOneEffectEach();
+            return effects.withCostOf(published);
+        }
+
+        /** At the highest rate, a latency only shows how many events may be under way. */
+        private static long untimed(Pace pace) {
+            return pace.perSecond() == 0 ? Long.MAX_VALUE : (long) (pace.perSecond() * pace.seconds() * LEAD_IN_SHARE);
+        }
+
+        /** Does not analyze the Spring stack's empty tables, which would lead the planner to scan them. */
+        private void tidy() throws SQLException {
+            database.execute("truncate " + SpringStack.PUBLICATIONS);
+            database.execute("truncate " + SpringStack.HANDLED);
+            database.forgetInboxes();
+            database.tidy("tidings.outbox", Books.SENT, Books.RECEIVED);
+        }
+
+        private void requireOneEffectEach() throws SQLException {
+            var found = database.text(BALANCE);
+            if (!found.equals(commits + " commits, " + commits + " effects, 0 accounts differ"))
+                throw new BenchException(commits + " transactions have committed, but the tables show " + found + ".");
+        }
+    }
+}

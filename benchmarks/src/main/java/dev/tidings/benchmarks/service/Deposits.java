@@ -1,0 +1,15 @@
+package dev.tidings.benchmarks.service;
+
+import java.util.UUID;
+
+/** The publishing service, as its callers see it. Thread-safe. */
+public interface Deposits {
+
+    /**
+     * Changes the row of an account and publishes one event, in one transaction.
+     *
+     * @param dueAt from {@link System#nanoTime()}; the event carries it
+     * @param batched whether the event is for the subscription with batches, which only Tidings has here
+     */
+    void make(UUID account, long dueAt, boolean batched);
+}

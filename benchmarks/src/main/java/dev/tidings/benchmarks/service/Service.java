@@ -1,0 +1,108 @@
+package dev.tidings.benchmarks.service;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import org.springframework.boot.Banner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.modulith.events.Externalized;
+
+/**
+ * The Spring Boot applications and their settings. To try another setting, put {@code bench.} and the application's
+ * name before it, as a system property: {@code -Dbench.modulith.spring.threads.virtual.enabled=true}.
+ */
+public enum Service {
+    MODULITH(SpringStack.Publishing.class),
+    LISTENER(SpringStack.Subscribing.class),
+    PUBLISHER(WithTidings.Publishing.class),
+    SUBSCRIBER(WithTidings.Subscribing.class);
+
+    /** The size of the batches of the second subscription of {@link #SUBSCRIBER}. */
+    public static final int BATCH = 50;
+
+    private static final String BOOT_AMQP = "org.springframework.boot.amqp.";
+
+    private final Class<?> main;
+
+    Service(Class<?> main) {
+        this.main = main;
+    }
+
+    /**
+     * Starts the application. It can be done once in a JVM.
+     *
+     * @param addresses properties that lead to broker, database and schema
+     * @param effects gets the due time of each deposit that this service has received and committed
+     */
+    public ConfigurableApplicationContext start(Map<String, String> addresses, LongConsumer effects) {
+        System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE); // logback.xml stays in charge
+        var properties = new HashMap<String, Object>(addresses);
+        properties.put("spring.application.name", applicationName());
+        properties.put("spring.modulith.events.jdbc.schema", "bench");
+        properties.put("spring.modulith.events.jdbc.schema-initialization.enabled", false);
+        properties.put("tidings.store.migrate", false);
+        if (this == SUBSCRIBER)
+            properties.put("tidings.subscriptions[" + WithTidings.BATCHED_QUEUE + "].batched", String.valueOf(BATCH));
+        properties.putAll(settings());
+        var environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(libraries());
+
+        var application = new SpringApplication(main);
+        application.setEnvironment(environment);
+        application.setDefaultProperties(properties);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        application.setBannerMode(Banner.Mode.OFF);
+        application.addInitializers((GenericApplicationContext context) ->
+                context.registerBean(Books.class, () -> new Books(context.getBean(JdbcTemplate.class), effects)));
+        return application.run();
+    }
+
+    /** Returns its code and each setting that is not a default, for the report. */
+    public String description() {
+        var code = switch (this) {
+            case MODULITH ->
+                "Spring Boot " + SpringBootVersion.getVersion() + ", Spring Modulith "
+                        + Externalized.class.getPackage().getImplementationVersion()
+                        + ", JDBC registry with only its primary key, each send awaits its confirm";
+            case LISTENER ->
+                "@RabbitListener with @Transactional and a row against duplicates, an ack for "
+                        + SpringStack.MESSAGES_PER_ACK + " messages";
+            case PUBLISHER -> "Spring Boot " + SpringBootVersion.getVersion() + ", @Transactional and Publisher";
+            case SUBSCRIBER -> "@Subscribe";
+        };
+        var settings = settings();
+        return code + (settings.isEmpty() ? ", default settings" : " " + settings);
+    }
+
+    private Map<String, String> settings() {
+        var settings = new TreeMap<String, String>();
+        if (this == MODULITH) settings.putAll(SpringStack.PUBLISHING);
+        if (this == LISTENER) settings.putAll(SpringStack.SUBSCRIBING);
+        var prefix = "bench." + applicationName() + ".";
+        for (var key : System.getProperties().stringPropertyNames())
+            if (key.startsWith(prefix)) settings.put(key.substring(prefix.length()), System.getProperty(key));
+        return settings;
+    }
+
+    private PropertySource<?> libraries() {
+        return switch (this) {
+            case MODULITH -> AutoConfigurations.only(BOOT_AMQP, "org.springframework.modulith.");
+            case LISTENER -> AutoConfigurations.only(BOOT_AMQP);
+            case PUBLISHER, SUBSCRIBER -> AutoConfigurations.only("dev.tidings.");
+        };
+    }
+
+    private String applicationName() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.tidings.benchmarks.service;
+
+import dev.tidings.EventType;
+import dev.tidings.Publisher;
+import dev.tidings.Subject;
+import dev.tidings.spring.Subscribe;
+import java.util.UUID;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Two services as the getting-started page writes them. */
+final class WithTidings {
+
+    static final String BATCHED_QUEUE = "books.deposit.bulk.queue";
+
+    /** Together with data and envelope, it gives a body of 1,024 bytes, sometimes a digit more or less. */
+    private static final String FILLER = "x".repeat(576);
+
+    private WithTidings() {}
+
+    @EventType("deposit.made")
+    public record Made(@Subject UUID account, long dueAt, String filler) {}
+
+    /** A second type lets the same two processes serve the subscription with batches. */
+    @EventType("deposit.bulk")
+    public record Bulk(@Subject UUID account, long dueAt, String filler) {}
+
+    @EnableAutoConfiguration
+    static class Publishing implements Deposits {
+
+        private final Books books;
+        private final Publisher publisher;
+
+        Publishing(Books books, Publisher publisher) {
+            this.books = books;
+            this.publisher = publisher;
+        }
+
+        @Override
+        @Transactional
+        public void make(UUID account, long dueAt, boolean batched) {
+            books.send(account);
+            publisher.publish(batched ? new Bulk(account, dueAt, FILLER) : new Made(account, dueAt, FILLER));
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class Subscribing {
+
+        private final Books books;
+
+        Subscribing(Books books) {
+            this.books = books;
+        }
+
+        @Subscribe(queue = "books.deposit.made.queue")
+        void on(Made deposit) {
+            books.receive(deposit.account(), deposit.dueAt());
+        }
+
+        @Subscribe(queue = BATCHED_QUEUE)
+        void on(Bulk deposit) {
+            books.receive(deposit.account(), deposit.dueAt());
+        }
+    }
+}
