@@ -1,57 +1,32 @@
 package dev.tidings.benchmarks;
 
 import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.pieces.Pieces;
+import dev.tidings.benchmarks.report.GoalPlot;
+import dev.tidings.benchmarks.report.GoalTable;
 import dev.tidings.benchmarks.report.Machine;
 import dev.tidings.benchmarks.report.RatioPlot;
 import dev.tidings.benchmarks.report.Report;
 import dev.tidings.benchmarks.report.ResultTable;
 import dev.tidings.benchmarks.report.ScenarioResult;
+import dev.tidings.benchmarks.report.Standing;
 import dev.tidings.benchmarks.report.TimelinePlot;
-import dev.tidings.benchmarks.scenario.Backlog;
 import dev.tidings.benchmarks.scenario.BenchPlan;
-import dev.tidings.benchmarks.scenario.Both;
-import dev.tidings.benchmarks.scenario.Bystanders;
-import dev.tidings.benchmarks.scenario.CommitToEffect;
-import dev.tidings.benchmarks.scenario.ConsoleCost;
-import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
-import dev.tidings.benchmarks.scenario.EventAppends;
-import dev.tidings.benchmarks.scenario.EventCases;
-import dev.tidings.benchmarks.scenario.EventGrowth;
-import dev.tidings.benchmarks.scenario.EventHandling;
-import dev.tidings.benchmarks.scenario.HalfFails;
-import dev.tidings.benchmarks.scenario.HeldSnapshot;
 import dev.tidings.benchmarks.scenario.InstalledRabbit;
-import dev.tidings.benchmarks.scenario.Latency;
-import dev.tidings.benchmarks.scenario.MonitoringCost;
-import dev.tidings.benchmarks.scenario.Once;
-import dev.tidings.benchmarks.scenario.OutboxLatency;
-import dev.tidings.benchmarks.scenario.OutboxRate;
-import dev.tidings.benchmarks.scenario.Publish;
-import dev.tidings.benchmarks.scenario.Retry;
-import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Scenario;
-import dev.tidings.benchmarks.scenario.Startup;
-import dev.tidings.benchmarks.scenario.Waiting;
-import dev.tidings.benchmarks.scenario.WaitingOnce;
-import dev.tidings.testkit.internal.compatibility.PreviousRelease;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -78,38 +53,7 @@ public final class Bench implements Callable<Integer> {
     /** Exit code for wrong arguments; see docs/operations/command-line.md. */
     private static final int USAGE = 2;
 
-    private static final String PIECES = "pieces";
-
-    /** No parameters, because pgbench and each contender must be able to use the same address. */
-    private static final Pattern DATABASE = Pattern.compile("jdbc:postgresql://[^/?@:]+(:[0-9]+)?/[^/?]+");
-
-    /** The scenarios that run by default. */
-    private static final List<Scenario> USUAL =
-            List.of(new Publish(), new Consume(), new Both(), new Latency(), new Waiting());
-
-    private static final List<Scenario> ON_REQUEST = List.of(
-            new Startup(),
-            new OutboxRate(),
-            new Once(),
-            new CommitToEffect(),
-            new MonitoringCost(),
-            new EventAppends(),
-            new EventCases(),
-            new EventHandling(),
-            new EventGrowth(),
-            new Retry(),
-            new HalfFails(),
-            new SagaTime(),
-            new WaitingOnce(),
-            new OutboxLatency(),
-            new Backlog(),
-            new Drain(),
-            new HeldSnapshot(),
-            new Bystanders(),
-            new ConsoleCost());
-
-    private final List<Scenario> usual;
-    private final List<Scenario> onRequest;
+    private final Scenarios scenarios;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -118,62 +62,8 @@ public final class Bench implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "<scenario>", description = "Scenarios to run; see below.")
     private List<String> names = new ArrayList<>();
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "Time for one contender in one round; default 5. It is 10 for outbox, once, retry,"
-                    + " half-fails, saga and outbox-latency, 3 for event-cases, 20 for console and 60 for bystanders.")
-    private @Nullable Double seconds;
-
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            defaultValue = "5",
-            description = "Turns of each contender; default ${DEFAULT-VALUE}.")
-    private int rounds;
-
-    @Option(
-            names = "--backlog",
-            paramLabel = "N",
-            defaultValue = "" + BenchPlan.USUAL_BACKLOG,
-            description = "Waiting messages in the scenarios backlog and drain; default ${DEFAULT-VALUE}.")
-    private int backlog;
-
-    @Option(
-            names = "--held",
-            paramLabel = "N",
-            defaultValue = "" + BenchPlan.USUAL_HELD_SECONDS,
-            description = "Seconds for which held-snapshot holds its transaction; default ${DEFAULT-VALUE}.")
-    private double heldSeconds;
-
-    @Option(
-            names = "--keys",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "Keys of the last six days that the inbox has in the scenario once; default none.")
-    private int keys;
-
-    @Option(
-            names = "--rows",
-            paramLabel = "N",
-            defaultValue = "" + BenchPlan.USUAL_ROWS,
-            description = "Rows in all tables together in the scenario console; default ${DEFAULT-VALUE}.")
-    private int rows;
-
-    @Option(
-            names = "--previous",
-            paramLabel = "DIR",
-            description = "A built checkout of an earlier release. The scenarios publish, consume, outbox, once and"
-                    + " events then compare Tidings with that release alone.")
-    private @Nullable Path previous;
-
-    @Option(
-            names = "--database",
-            paramLabel = "URL",
-            description = "jdbc:postgresql://host:port/database to measure on, with TIDINGS_DATABASE_USER and"
-                    + " TIDINGS_DATABASE_PASSWORD. It must be PostgreSQL 15 or newer. Creates schemas there and drops"
-                    + " them at the end. Default: a private PostgreSQL 18.")
-    private @Nullable String database;
+    @Mixin
+    private PlanOptions options = new PlanOptions();
 
     @Option(names = "--json", paramLabel = "FILE", description = "Writes every round and the summary.")
     private @Nullable Path json;
@@ -181,12 +71,11 @@ public final class Bench implements Callable<Integer> {
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "Draws the ratios to the baselines, or the progress of drain, as SVG.")
+            description = "Draws the ratios to the baselines, the goals, or the progress of drain, as SVG.")
     private @Nullable Path plot;
 
-    private Bench(List<Scenario> usual, List<Scenario> onRequest) {
-        this.usual = usual;
-        this.onRequest = onRequest;
+    private Bench(Scenarios scenarios) {
+        this.scenarios = scenarios;
     }
 
     /** Exit code 0: everything was measured. 1: a scenario failed. 2: wrong arguments. */
@@ -195,36 +84,22 @@ public final class Bench implements Callable<Integer> {
     }
 
     static CommandLine commandLine() {
-        return commandLine(USUAL, ON_REQUEST);
+        return commandLine(Scenarios.USUAL, Scenarios.ON_REQUEST);
     }
 
     static CommandLine commandLine(List<Scenario> usual, List<Scenario> onRequest) {
-        var commandLine = new CommandLine(new Bench(usual, onRequest));
+        var scenarios = new Scenarios(usual, onRequest);
+        var commandLine = new CommandLine(new Bench(scenarios));
         commandLine.getCommandSpec().exitCodeOnInvalidInput(USAGE);
-        commandLine.getCommandSpec().usageMessage().footer(footer(usual, onRequest));
+        commandLine.getCommandSpec().usageMessage().footer(scenarios.help());
         return commandLine;
-    }
-
-    private static String[] footer(List<Scenario> usual, List<Scenario> onRequest) {
-        var lines = new ArrayList<String>();
-        lines.add("");
-        lines.add("Scenarios that run by default:");
-        for (var scenario : usual) lines.add(line(scenario.name(), scenario.description()));
-        lines.add("Scenarios that run only if named (from outbox to console, with PostgreSQL):");
-        for (var scenario : onRequest) lines.add(line(scenario.name(), scenario.description()));
-        lines.add(line(PIECES, "cost of each step without a network, measured by JMH"));
-        return lines.toArray(String[]::new);
-    }
-
-    private static String line(String name, String description) {
-        return "  %-14s %s".formatted(name, description).replace("%", "%%");
     }
 
     @Override
     public Integer call() throws Exception {
         var chosen = chosen();
         for (var scenario : chosen) plan(scenario);
-        boolean pieces = names.contains(PIECES);
+        boolean pieces = names.contains(Scenarios.PIECES);
         requireSense(chosen, pieces);
         var targets = Stream.of(json, plot)
                 .flatMap(Stream::ofNullable)
@@ -234,56 +109,25 @@ public final class Bench implements Callable<Integer> {
         boolean complete = true;
         var outcomes = new ArrayList<ScenarioResult>();
         for (var scenario : chosen) complete &= run(scenario, plan(scenario), outcomes);
-        if (!outcomes.isEmpty()) report(outcomes);
+        if (!outcomes.isEmpty()) report(outcomes, goals(chosen, outcomes));
         if (pieces) out().println(Pieces.run());
         return complete ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
     private BenchPlan plan(Scenario scenario) {
         try {
-            return new BenchPlan(
-                            seconds == null ? scenario.usualSeconds() : seconds,
-                            rounds,
-                            backlog,
-                            heldSeconds,
-                            givenDatabase(),
-                            keys,
-                            previousClassPath())
-                    .withRows(rows);
-        } catch (IllegalArgumentException e) {
-            throw wrong("--" + e.getMessage());
-        }
-    }
-
-    private String previousClassPath() {
-        try {
-            return previous == null ? "" : PreviousRelease.classPath(previous);
+            return options.plan(scenario);
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }
     }
 
-    private @Nullable Place givenDatabase() {
-        if (database == null) return null;
-        if (!DATABASE.matcher(database).matches())
-            throw wrong("--database must be jdbc:postgresql://host:port/database, not " + database);
-        return new Place(
-                Place.NOWHERE,
-                database,
-                System.getenv().getOrDefault("TIDINGS_DATABASE_USER", System.getProperty("user.name")),
-                System.getenv().getOrDefault("TIDINGS_DATABASE_PASSWORD", ""));
-    }
-
-    /** Returns the scenarios in their own order, so that the expensive ones come last. */
     private List<Scenario> chosen() {
-        if (names.isEmpty()) return usual;
-        var all = Stream.concat(usual.stream(), onRequest.stream()).toList();
-        Set<String> known = all.stream().map(Scenario::name).collect(Collectors.toCollection(LinkedHashSet::new));
-        known.add(PIECES);
-        for (var name : names)
-            if (!known.contains(name))
-                throw wrong("Unknown scenario " + name + ". Choose from: " + String.join(", ", known) + ".");
-        return all.stream().filter(scenario -> names.contains(scenario.name())).toList();
+        try {
+            return names.isEmpty() && options.goals() ? scenarios.withGoals() : scenarios.named(names);
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
     }
 
     private void requireSense(List<Scenario> chosen, boolean pieces) {
@@ -323,11 +167,22 @@ public final class Bench implements Callable<Integer> {
         return false;
     }
 
-    private void report(List<ScenarioResult> outcomes) throws IOException {
-        var report = new Report(Machine.here(InstalledRabbit.version()), outcomes);
+    private List<Standing> goals(List<Scenario> chosen, List<ScenarioResult> outcomes) {
+        if (!options.goals()) return List.of();
+        return Standing.of(
+                chosen.stream().flatMap(scenario -> scenario.goals().stream()).toList(), outcomes);
+    }
+
+    private void report(List<ScenarioResult> outcomes, List<Standing> goals) throws IOException {
+        var report = new Report(Machine.here(InstalledRabbit.version()), outcomes, goals);
+        if (!goals.isEmpty()) out().println(new GoalTable(goals).text(Ansi.AUTO.enabled()) + System.lineSeparator());
         out().println(report.environment().text());
         if (json != null) new Target(json).write(report.json());
         if (plot == null) return;
+        if (!goals.isEmpty()) {
+            new Target(plot).write(new GoalPlot(goals, options.conditions()).svg());
+            return;
+        }
         var timelines = outcomes.stream()
                 .flatMap(outcome -> outcome.timelines().stream())
                 .toList();

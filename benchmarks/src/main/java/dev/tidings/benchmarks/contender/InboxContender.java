@@ -180,7 +180,7 @@ public final class InboxContender implements Contender {
                 .source("urn:tidings:benchmarks:reader")
                 .broker(RabbitBroker.builder(place.broker()).build())
                 .format(CloudEventsJson.format())
-                .store(new WatchedStore(PostgresStore.of(pool, schema), application.watch()))
+                .store(new WatchedStore(PostgresStore.of(pool, Schemas.own(schema)), application.watch()))
                 .subscribe(application.subscription())
                 .build();
         tidings.start();

@@ -253,6 +253,9 @@ public enum Library {
     /** The libraries whose rates are compared. */
     public static final List<Library> COMPARED = List.of(TIDINGS, BARE, SPRING_JSON, SPRING);
 
+    /** Those of {@link #COMPARED} that the table of goals shows. */
+    public static final List<Library> MAIN = List.of(TIDINGS, BARE, SPRING_JSON);
+
     private final String label;
 
     Library(String label) {

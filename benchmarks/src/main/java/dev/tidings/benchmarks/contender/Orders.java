@@ -118,7 +118,7 @@ public final class Orders implements Contender {
                 .source("urn:tidings:benchmarks:orders")
                 .broker(RabbitBroker.builder(place.broker()).build())
                 .format(CloudEventsJson.format())
-                .store(PostgresStore.of(pool, schema));
+                .store(PostgresStore.of(pool, Schemas.own(schema)));
         way.in(application, () -> writers.gone(1));
         try (var tidings = application.build()) {
             tidings.start();
@@ -127,6 +127,8 @@ public final class Orders implements Contender {
                 tidings.inTransaction(tx -> tx.publish(placed));
             });
         }
+        // With their full pools, the contenders together would exceed the server's hundred connections.
+        pool.getHikariPoolMXBean().softEvictConnections();
     }
 
     @Override

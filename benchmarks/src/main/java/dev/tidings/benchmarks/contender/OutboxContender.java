@@ -122,7 +122,7 @@ final class OutboxContender implements Contender {
                 .source("urn:tidings:benchmarks")
                 .broker(RabbitBroker.builder(place.broker()).build())
                 .format(CloudEventsJson.format())
-                .store(new WatchedStore(PostgresStore.of(pool, Schemas.SCHEMA), watch))
+                .store(new WatchedStore(PostgresStore.of(pool, Schemas.own(Schemas.SCHEMA)), watch))
                 .types(Measured.class)
                 .build();
         tidings.start();

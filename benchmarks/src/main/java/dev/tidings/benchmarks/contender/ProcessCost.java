@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * @param cpuNanos user and system time, including JIT compiler and garbage collector
  * @param systemNanos time in the kernel, precise to 10 ms; {@link Measurement#UNKNOWN} outside Linux
  * @param contextSwitches of the current threads; {@link Measurement#UNKNOWN} outside Linux
+ * @param roundTrips to the database, of all processes; {@link Measurement#UNKNOWN} without a proxy
  */
-record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long contextSwitches) {
+record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long contextSwitches, long roundTrips) {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final OperatingSystemMXBean PROCESS =
@@ -32,7 +33,11 @@ record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long co
 
     static ProcessCost now() {
         return new ProcessCost(
-                THREADS.getTotalThreadAllocatedBytes(), PROCESS.getProcessCpuTime(), systemTime(), switches());
+                THREADS.getTotalThreadAllocatedBytes(),
+                PROCESS.getProcessCpuTime(),
+                systemTime(),
+                switches(),
+                RoundTrips.soFar());
     }
 
     ProcessCost since(ProcessCost before) {
@@ -40,7 +45,8 @@ record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long co
                 allocatedBytes - before.allocatedBytes,
                 cpuNanos - before.cpuNanos,
                 difference(systemNanos, before.systemNanos),
-                difference(contextSwitches, before.contextSwitches));
+                difference(contextSwitches, before.contextSwitches),
+                difference(roundTrips, before.roundTrips));
     }
 
     private static long difference(long now, long before) {

@@ -11,6 +11,12 @@ public final class Schemas {
     /** Tidings' tables of a service that only subscribes. */
     public static final String READER = "reader";
 
+    /** Prefix of the schemas of an earlier release. */
+    public static final String PREVIOUS = "previous_";
+
+    /** The system property that tells a worker the prefix of its schemas. */
+    static final String PREFIX_PROPERTY = "bench.schemas";
+
     /** Like {@link #READER}, with many messages that are due tomorrow. */
     public static final String LADEN_READER = "laden_reader";
 
@@ -36,4 +42,9 @@ public final class Schemas {
     public static final int ACCOUNTS = 10_000;
 
     private Schemas() {}
+
+    /** Returns the name of {@link #SCHEMA} or {@link #READER} for this worker, which may run an earlier release. */
+    static String own(String schema) {
+        return System.getProperty(PREFIX_PROPERTY, "") + schema;
+    }
 }

@@ -85,6 +85,7 @@ public final class Tally {
                 cost.allocatedBytes(),
                 cost.cpuNanos(),
                 cost.systemNanos(),
-                cost.contextSwitches());
+                cost.contextSwitches(),
+                cost.roundTrips());
     }
 }

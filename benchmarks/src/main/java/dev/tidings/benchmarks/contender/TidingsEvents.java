@@ -40,7 +40,7 @@ final class TidingsEvents extends EventStoreContender implements StreamReader {
                 .source("urn:tidings:benchmarks")
                 .broker(RabbitBroker.builder(place.broker()).build())
                 .format(CloudEventsJson.format())
-                .store(PostgresStore.of(pool, schema))
+                .store(PostgresStore.of(pool, Schemas.own(schema)))
                 .types(Measured.class, Passed.class, Enrolled.class);
     }
 

@@ -31,12 +31,29 @@ public final class WorkerProcess implements AutoCloseable {
     }
 
     public static WorkerProcess start(Library library, Place place, String classPath) {
+        return start(library, place, classPath, "");
+    }
+
+    /** Starts a worker with the library of an earlier release, on that release's own tables. */
+    public static WorkerProcess startPrevious(Library library, Place place, String classPath) {
+        return start(library, place, classPath, Schemas.PREVIOUS);
+    }
+
+    /**
+     * Passes on the system properties {@code bench.*}. {@code bench.options} holds options for the JVM, separated by semicolons.
+     *
+     * {@code bench.jfr.ONCE} names a file for the profile of that library's worker; {@code bench.jfr.previous_ONCE} does
+     * so for the earlier release.
+     */
+    private static WorkerProcess start(Library library, Place place, String classPath, String prefix) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx512m", "-cp", classPath));
+        command.addAll(List.of("-Xmx512m", "-cp", classPath, "-D" + Schemas.PREFIX_PROPERTY + "=" + prefix));
         for (var name : System.getProperties().stringPropertyNames())
             if (name.startsWith("bench.")) command.add("-D" + name + "=" + System.getProperty(name));
-        var jfr = System.getProperty("bench.jfr." + library);
+        for (var option : System.getProperty("bench.options", "").split(";", -1))
+            if (!option.isEmpty()) command.add(option);
+        var jfr = System.getProperty("bench.jfr." + prefix + library);
         if (jfr != null)
             command.addAll(List.of("-Xlog:disable", "-XX:StartFlightRecording=settings=profile,filename=" + jfr));
         command.addAll(List.of(Worker.class.getName(), library.name()));

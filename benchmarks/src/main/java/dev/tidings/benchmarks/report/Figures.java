@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param cpuNanos per message
  * @param systemNanos part of the CPU time in the kernel, per message
  * @param contextSwitches per message
+ * @param roundTrips to the database, per message
+ * @param toRelease the rate divided by that of the same contender on the earlier release, in the same round
  */
 record Figures(
         @Nullable Spread messagesPerSecond,
@@ -27,7 +29,9 @@ record Figures(
         @Nullable Spread allocatedBytes,
         @Nullable Spread cpuNanos,
         @Nullable Spread systemNanos,
-        @Nullable Spread contextSwitches) {
+        @Nullable Spread contextSwitches,
+        @Nullable Spread roundTrips,
+        @Nullable Spread toRelease) {
 
     static Figures of(Series series, ScenarioResult outcome) {
         return new Figures(
@@ -41,7 +45,19 @@ record Figures(
                 spread(series, round -> known(round.allocatedBytes()) / round.messages()),
                 spread(series, Measurement::cpuPerMessage),
                 spread(series, round -> known(round.systemNanos()) / round.messages()),
-                spread(series, round -> known(round.contextSwitches()) / round.messages()));
+                spread(series, round -> known(round.contextSwitches()) / round.messages()),
+                spread(series, round -> known(round.roundTrips()) / round.messages()),
+                outcome.named(Series.previous(series.contender()))
+                        .map(previous -> rates(series, previous))
+                        .orElse(null));
+    }
+
+    /** Returns the ratios of the rates, round by round. */
+    static @Nullable Spread rates(Series series, Series other) {
+        int rounds = Math.min(series.rounds().size(), other.rounds().size());
+        return Spread.of(IntStream.range(0, rounds)
+                .mapToDouble(i ->
+                        series.rounds().get(i).rate() / other.rounds().get(i).rate()));
     }
 
     private static @Nullable Spread ratio(Series series, ScenarioResult outcome) {

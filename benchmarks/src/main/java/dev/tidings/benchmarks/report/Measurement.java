@@ -12,6 +12,7 @@ package dev.tidings.benchmarks.report;
  * @param cpuNanos CPU time of the contender's process, including JIT compiler and garbage collector
  * @param systemNanos part of the CPU time in the kernel
  * @param contextSwitches of the contender's threads
+ * @param roundTrips to the database, of all processes in this time; known only behind a proxy
  */
 public record Measurement(
         long messages,
@@ -23,16 +24,49 @@ public record Measurement(
         long allocatedBytes,
         long cpuNanos,
         long systemNanos,
-        long contextSwitches) {
+        long contextSwitches,
+        long roundTrips) {
 
     public static final long UNKNOWN = -1;
+
+    /** Creates a measurement without round trips. */
+    public Measurement(
+            long messages,
+            long nanos,
+            long p50Nanos,
+            long p99Nanos,
+            long p999Nanos,
+            long maxNanos,
+            long allocatedBytes,
+            long cpuNanos,
+            long systemNanos,
+            long contextSwitches) {
+        this(
+                messages,
+                nanos,
+                p50Nanos,
+                p99Nanos,
+                p999Nanos,
+                maxNanos,
+                allocatedBytes,
+                cpuNanos,
+                systemNanos,
+                contextSwitches,
+                UNKNOWN);
+    }
 
     /** Returns a measurement with number and time only. */
     public static Measurement ofRate(long messages, long nanos) {
         return new Measurement(messages, nanos, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
     }
 
-    /** Adds the cost of the other measurement, scaled to this number of messages. */
+    /** Returns a measurement of a program that tells only number and time. */
+    public static Measurement ofProgram(long messages, long nanos, long cpuNanos, long roundTrips) {
+        return new Measurement(
+                messages, nanos, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, cpuNanos, UNKNOWN, UNKNOWN, roundTrips);
+    }
+
+    /** Adds the cost of the other measurement, scaled to this number of messages. The round trips include it already. */
     public Measurement withCostOf(Measurement other) {
         return new Measurement(
                 messages,
@@ -44,7 +78,8 @@ public record Measurement(
                 allocatedBytes + other.allocatedBytes * messages / other.messages,
                 cpuNanos + other.cpuNanos * messages / other.messages,
                 sum(systemNanos, other.systemNanos, other),
-                sum(contextSwitches, other.contextSwitches, other));
+                sum(contextSwitches, other.contextSwitches, other),
+                roundTrips);
     }
 
     private long sum(long mine, long others, Measurement other) {

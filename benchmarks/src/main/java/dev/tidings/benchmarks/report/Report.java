@@ -4,11 +4,20 @@ import java.util.List;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Results and their environment. */
-public record Report(Machine environment, List<ScenarioResult> outcomes) {
+/**
+ * Results and their environment.
+ *
+ * @param goals empty if nobody asked for them
+ */
+public record Report(Machine environment, List<ScenarioResult> outcomes, List<Standing> goals) {
 
     public Report {
         outcomes = List.copyOf(outcomes);
+        goals = List.copyOf(goals);
+    }
+
+    public Report(Machine environment, List<ScenarioResult> outcomes) {
+        this(environment, outcomes, List.of());
     }
 
     /**
@@ -20,7 +29,7 @@ public record Report(Machine environment, List<ScenarioResult> outcomes) {
         return JsonMapper.builder()
                 .enable(SerializationFeature.INDENT_OUTPUT)
                 .build()
-                .writeValueAsString(new Document(environment, scenarios));
+                .writeValueAsString(new Document(environment, goals, scenarios));
     }
 
     private static Section section(ScenarioResult outcome) {
@@ -34,7 +43,7 @@ public record Report(Machine environment, List<ScenarioResult> outcomes) {
                         .toList());
     }
 
-    private record Document(Machine environment, List<Section> scenarios) {}
+    private record Document(Machine environment, List<Standing> goals, List<Section> scenarios) {}
 
     private record Section(String name, String explanation, String baseline, List<Participant> contenders) {}
 

@@ -3,6 +3,7 @@ package dev.tidings.benchmarks.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi.Style;
 
@@ -35,7 +36,7 @@ public final class ResultTable {
     }
 
     private List<String> titles() {
-        return List.of(
+        var titles = new ArrayList<>(List.of(
                 "contender",
                 "messages/s",
                 ratioTitle(),
@@ -47,7 +48,14 @@ public final class ResultTable {
                 "bytes/message",
                 "CPU µs/message",
                 "in kernel",
-                "switches");
+                "switches"));
+        if (isKnown(Figures::roundTrips)) titles.add("round trips");
+        if (isKnown(Figures::toRelease)) titles.add("rate to the release");
+        return titles;
+    }
+
+    private boolean isKnown(Function<Figures, @Nullable Spread> figure) {
+        return outcome.series().stream().anyMatch(series -> figure.apply(Figures.of(series, outcome)) != null);
     }
 
     private String ratioTitle() {
@@ -62,7 +70,7 @@ public final class ResultTable {
 
     private List<String> row(Series series) {
         var figures = Figures.of(series, outcome);
-        return List.of(
+        var row = new ArrayList<>(List.of(
                 series.contender(),
                 ranged(figures.messagesPerSecond()),
                 series.contender().equals(outcome.baseline()) ? "1" : ranged(figures.ratio()),
@@ -74,7 +82,10 @@ public final class ResultTable {
                 median(figures.allocatedBytes(), 1),
                 median(figures.cpuNanos(), NANOS_PER_MICRO),
                 median(figures.systemNanos(), NANOS_PER_MICRO),
-                median(figures.contextSwitches(), 1));
+                median(figures.contextSwitches(), 1)));
+        if (isKnown(Figures::roundTrips)) row.add(median(figures.roundTrips(), 1));
+        if (isKnown(Figures::toRelease)) row.add(ranged(figures.toRelease()));
+        return row;
     }
 
     private String rounds() {
@@ -85,7 +96,7 @@ public final class ResultTable {
         return most == 1 ? "1 round" : most + " rounds";
     }
 
-    private static String median(@Nullable Spread spread, double unit) {
+    static String median(@Nullable Spread spread, double unit) {
         return spread == null ? UNKNOWN : number(spread.median() / unit);
     }
 
@@ -93,13 +104,13 @@ public final class ResultTable {
         return spread == null ? UNKNOWN : number(spread.max() / unit);
     }
 
-    private static String ranged(@Nullable Spread spread) {
+    static String ranged(@Nullable Spread spread) {
         if (spread == null) return UNKNOWN;
         return number(spread.median()) + " (" + number(spread.min()) + "–" + number(spread.max()) + ")";
     }
 
     /** Rounds to three significant digits, but keeps all digits before the point. */
-    private static String number(double value) {
+    static String number(double value) {
         int decimals = value >= 100 ? 0 : value >= 10 ? 1 : value >= 0.1 || value == 0 ? 2 : 4;
         return String.format(Locale.ROOT, "%,." + decimals + "f", value);
     }

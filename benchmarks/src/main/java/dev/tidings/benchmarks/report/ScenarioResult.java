@@ -2,6 +2,7 @@ package dev.tidings.benchmarks.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of one scenario.
@@ -49,6 +50,12 @@ public record ScenarioResult(
 
     public static ScenarioResult ofTails(String scenario, String explanation, String baseline, List<Series> series) {
         return new ScenarioResult(scenario, explanation, baseline, Compared.P99, series);
+    }
+
+    Optional<Series> named(String contender) {
+        return series.stream()
+                .filter(each -> each.contender().equals(contender))
+                .findFirst();
     }
 
     public ScenarioResult over(List<Timeline> timelines) {

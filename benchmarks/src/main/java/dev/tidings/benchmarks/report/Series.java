@@ -14,4 +14,9 @@ public record Series(String contender, String settings, List<Measurement> rounds
     public Series {
         rounds = List.copyOf(rounds);
     }
+
+    /** Returns the name that a contender has on an earlier release. */
+    public static String previous(String contender) {
+        return contender + ", previous release";
+    }
 }

@@ -1,6 +1,9 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Place;
+import dev.tidings.testkit.internal.compatibility.PreviousRelease;
+import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param heldSeconds time for which a transaction is held open
  * @param database the database to use; null for a private one
  * @param keys number of keys that the inbox already has in the scenario once
- * @param previous class path of an earlier release to compare with; empty for none
+ * @param release built checkout of an earlier release to compare with; null for none
  * @param rows number of rows in the tables of the scenario console
  * @param mostWarmUp the most turns of one contender that do not count
+ * @param delay time that a proxy adds to each round trip to the database; null for no proxy
+ * @param goalsOnly whether to leave out the contenders and phases that the table of goals does not show
  */
 public record BenchPlan(
         double seconds,
@@ -22,18 +27,19 @@ public record BenchPlan(
         double heldSeconds,
         @Nullable Place database,
         int keys,
-        String previous,
+        @Nullable Path release,
         int rows,
-        int mostWarmUp) {
+        int mostWarmUp,
+        @Nullable Duration delay,
+        boolean goalsOnly) {
 
     public static final int USUAL_BACKLOG = 1_000_000;
     public static final int USUAL_ROWS = 5_000_000;
     public static final double USUAL_HELD_SECONDS = 120;
+    public static final int USUAL_MOST_WARM_UP = 10;
 
     /** With fewer, some pages of the console would be empty. */
     private static final int FEWEST_ROWS = 10_000;
-
-    private static final int USUAL_MOST_WARM_UP = 10;
 
     /** The name of the earlier release in results. */
     static final String PREVIOUS = "previous release";
@@ -50,31 +56,32 @@ public record BenchPlan(
             throw new IllegalArgumentException("held must be more than 0: " + heldSeconds);
     }
 
-    public BenchPlan(
-            double seconds,
-            int rounds,
-            int backlog,
-            double heldSeconds,
-            @Nullable Place database,
-            int keys,
-            String previous) {
-        this(seconds, rounds, backlog, heldSeconds, database, keys, previous, USUAL_ROWS, USUAL_MOST_WARM_UP);
-    }
-
     public BenchPlan(double seconds, int rounds) {
         this(seconds, rounds, USUAL_BACKLOG, USUAL_HELD_SECONDS);
     }
 
     public BenchPlan(double seconds, int rounds, int backlog, double heldSeconds) {
-        this(seconds, rounds, backlog, heldSeconds, null, 0, "");
+        this(seconds, rounds, backlog, heldSeconds, null, 0, null, USUAL_ROWS, USUAL_MOST_WARM_UP, null, false);
     }
 
     /** Returns this plan with a shorter warm-up, for a run whose figures nobody reads. */
     public BenchPlan warmedAtMost(int turns) {
-        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, previous, rows, turns);
+        return new BenchPlan(
+                seconds, rounds, backlog, heldSeconds, database, keys, release, rows, turns, delay, goalsOnly);
     }
 
     public BenchPlan withRows(int count) {
-        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, previous, count, mostWarmUp);
+        return new BenchPlan(
+                seconds, rounds, backlog, heldSeconds, database, keys, release, count, mostWarmUp, delay, goalsOnly);
+    }
+
+    public BenchPlan withDelay(Duration added) {
+        return new BenchPlan(
+                seconds, rounds, backlog, heldSeconds, database, keys, release, rows, mostWarmUp, added, goalsOnly);
+    }
+
+    /** Returns the class path for the workers of the earlier release; empty if there is none. */
+    String previous() {
+        return release == null ? "" : PreviousRelease.classPath(release);
     }
 }

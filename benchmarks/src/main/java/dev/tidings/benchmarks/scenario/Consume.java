@@ -8,6 +8,7 @@ import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.contender.Tally;
 import dev.tidings.benchmarks.contender.TidingsContender;
 import dev.tidings.benchmarks.contender.WorkerProcess;
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.scenario.Rounds.Turn;
@@ -28,42 +29,35 @@ public final class Consume implements Scenario {
     }
 
     @Override
+    public List<Goal> goals() {
+        return List.of(Goal.bestOfAll(name(), name(), Library.TIDINGS.label()));
+    }
+
+    @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
-        if (!plan.previous().isEmpty()) return besidePrevious(plan);
+        var libraries = plan.goalsOnly() ? Library.MAIN : Library.COMPARED;
         try (var stage = Stage.open();
-                var crew = Crew.of(Library.COMPARED, Place.of(stage.uri()));
+                var crew = Crew.of(libraries, Place.of(stage.uri()))
+                        .withPrevious(List.of(Library.TIDINGS), Place.of(stage.uri()), plan);
                 var filler = TidingsContender.at(stage.uri())) {
             var competitors = new ArrayList<Competitor>();
-            for (var library : Library.COMPARED) {
-                var worker = crew.worker(library);
+            for (var member : crew.members()) {
+                var worker = member.worker();
                 competitors.add(new Competitor(
-                        library.label(), worker.consuming(), turn(library, worker, stage, filler, plan)));
+                        member.name(), worker.consuming(), turn(member.library(), worker, stage, filler, plan)));
             }
             var perfTest = new PerfTest(stage.uri());
-            competitors.add(new Competitor(PerfTest.NAME, perfTest.consuming(), () -> {
-                fill(filler, plan.seconds() + PerfTest.WARM_UP_SECONDS);
-                var measured = perfTest.consume();
-                stage.purge();
-                return measured;
-            }));
+            if (!plan.goalsOnly())
+                competitors.add(new Competitor(PerfTest.NAME, perfTest.consuming(), () -> {
+                    fill(filler, plan.seconds() + PerfTest.WARM_UP_SECONDS);
+                    var measured = perfTest.consume();
+                    stage.purge();
+                    return measured;
+                }));
             var explanation = description() + "; " + Load.BODY_BYTES + " bytes, prefetch " + Load.IN_FLIGHT
                     + ", from one quorum queue that was filled before.";
             return List.of(ScenarioResult.ofRates(
                     name(), explanation, Library.BARE.label(), new Rounds(this, plan).of(competitors)));
-        }
-    }
-
-    private List<ScenarioResult> besidePrevious(BenchPlan plan) throws Exception {
-        try (var stage = Stage.open();
-                var releases = Releases.of(Library.TIDINGS, Place.of(stage.uri()), plan);
-                var filler = TidingsContender.at(stage.uri())) {
-            var competitors = releases.competitors((name, worker) ->
-                    new Competitor(name, worker.consuming(), turn(Library.TIDINGS, worker, stage, filler, plan)));
-            return List.of(ScenarioResult.ofRates(
-                    name(),
-                    description() + ".",
-                    BenchPlan.PREVIOUS,
-                    Rounds.fullyWarmed(this, plan).of(competitors)));
         }
     }
 

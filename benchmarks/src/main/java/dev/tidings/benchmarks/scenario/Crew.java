@@ -2,32 +2,61 @@ package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Place;
+import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.WorkerProcess;
+import dev.tidings.benchmarks.report.Series;
 import java.io.IOException;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /** One worker for each library. Workers live for all rounds, so that their code stays compiled. */
 final class Crew implements AutoCloseable {
-
-    private final Map<Library, WorkerProcess> workers = new EnumMap<>(Library.class);
+    private final List<Member> members = new ArrayList<>();
 
     private Crew() {}
 
+    /** @param isPrevious whether the worker runs the earlier release */
+    record Member(Library library, WorkerProcess worker, boolean isPrevious) {
+
+        String name() {
+            return isPrevious ? Series.previous(library.label()) : library.label();
+        }
+
+        /** Returns the name that one of Tidings' schemas or tables has for this worker. */
+        String own(String name) {
+            return isPrevious ? Schemas.PREVIOUS + name : name;
+        }
+    }
+
     static Crew of(List<Library> libraries, Place place) {
         var crew = new Crew();
-        for (var library : libraries) crew.workers.put(library, WorkerProcess.start(library, place));
+        for (var library : libraries) crew.members.add(new Member(library, WorkerProcess.start(library, place), false));
         return crew;
     }
 
+    /** Adds a second worker for each of these libraries, if the plan has an earlier release. */
+    Crew withPrevious(List<Library> libraries, Place place, BenchPlan plan) {
+        if (plan.release() != null)
+            for (var library : libraries)
+                members.add(new Member(library, WorkerProcess.startPrevious(library, place, plan.previous()), true));
+        return this;
+    }
+
+    List<Member> members() {
+        return List.copyOf(members);
+    }
+
+    /** Returns the worker with the current code. */
     WorkerProcess worker(Library library) {
-        return Objects.requireNonNull(workers.get(library));
+        return members.stream()
+                .filter(member -> member.library() == library)
+                .findFirst()
+                .orElseThrow()
+                .worker();
     }
 
     @Override
     public void close() throws IOException {
-        for (var worker : workers.values()) worker.close();
+        for (var member : members) member.worker().close();
     }
 }

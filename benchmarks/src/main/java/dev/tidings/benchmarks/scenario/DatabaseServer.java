@@ -2,6 +2,7 @@ package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -29,7 +30,12 @@ interface DatabaseServer extends AutoCloseable {
      */
     static DatabaseServer startPrivate() throws IOException {
         var directory = Files.createTempDirectory("tidings-bench-postgres-");
-        return new Private(directory, EmbeddedDatabase.at(directory).port(0).start());
+        return new Private(
+                directory,
+                EmbeddedDatabase.at(directory)
+                        .programs(SharedPrograms.POSTGRESQL)
+                        .port(0)
+                        .start());
     }
 
     /** @param place address without a broker */

@@ -12,61 +12,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** A PostgreSQL database with the tables of all contenders. */
 final class DatabaseStage implements AutoCloseable {
-    /** Same columns and settings as Tidings' outbox, but with an ascending id instead of lanes. */
-    private static final String BARE = """
-        create schema bare;
-        create table bare.outbox (like tidings.outbox including defaults including storage);
-        alter table bare.outbox alter column id add generated always as identity, add primary key (id),
-            alter column body set storage external;
-        alter table bare.outbox set (
-            autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 5000,
-            autovacuum_vacuum_insert_scale_factor = 0, autovacuum_vacuum_insert_threshold = 50000,
-            autovacuum_analyze_scale_factor = 0, autovacuum_analyze_threshold = 50000,
-            autovacuum_vacuum_cost_delay = 0);
-        create sequence bare.event_position;
-        create table bare.event (like tidings.event including defaults including indexes)""";
-
-    /** Like a saga's row, it has free space for updates. */
-    private static final String PROGRESS = """
-        create table bench.progress (
-            order_id uuid primary key, product text not null, quantity int not null, charge text not null,
-            step int not null) with (fillfactor = 80)""";
-
-    /** The tables of Eventuate's own script that its sagas use. */
-    private static final String EVENTUATE_TABLES = """
-        create schema eventuate;
-        create table eventuate.saga_instance (
-            saga_type varchar(100), saga_id varchar(100), state_name varchar(100) not null, last_request_id varchar(100),
-            end_state boolean, compensating boolean, failed boolean, saga_data_type varchar(1000) not null,
-            saga_data_json varchar(1000) not null, primary key (saga_type, saga_id));
-        create table eventuate.saga_instance_participants (
-            saga_type varchar(100), saga_id varchar(100), destination varchar(100), resource varchar(100),
-            primary key (saga_type, saga_id, destination, resource));
-        create table eventuate.saga_lock_table (
-            target varchar(100) primary key, saga_type varchar(100) not null, saga_id varchar(100) not null);
-        create table eventuate.saga_stash_table (
-            message_id varchar(100) primary key, target varchar(100) not null, saga_type varchar(100) not null,
-            saga_id varchar(100) not null, message_headers varchar(1000) not null, message_payload varchar(1000) not null);
-        create table eventuate.received_messages (
-            consumer_id varchar(1000), message_id varchar(1000), creation_time bigint, primary key (consumer_id, message_id))""";
-
-    /** Function for ids that rise with time, like those of Tidings. PostgreSQL has one since version 18. */
-    private static final String RISING_ID = """
-        create schema bench;
-        create function bench.rising_id() returns text language sql volatile as $$ select uuidv7()::text $$""";
-
-    private static final String RISING_ID_BEFORE_18 = """
-        create schema bench;
-        create function bench.rising_id() returns text language sql volatile as $$
-            select lpad(to_hex((extract(epoch from clock_timestamp()) * 1000000)::bigint), 16, '0') || gen_random_uuid()::text $$""";
-
-    private static final String ACCOUNT = """
-        create table bench.account (id int primary key, balance bigint not null);
-        insert into bench.account select i, 0 from generate_series(1, %d) i""".formatted(Schemas.ACCOUNTS);
-
     /** Inserts rows as the outbox has them after a commit. Rows with the same subject are always in the same lane. */
     private static final String FILL =
             """
@@ -93,25 +42,10 @@ final class DatabaseStage implements AutoCloseable {
                '%1$s', '%2$s', '{}', %3$s
           from generate_series(1, %4$d) i""".formatted(Load.EXCHANGE, Load.ROUTING_KEY, bodyOf(), Schemas.LADEN_WITH, Load.QUEUE);
 
-    private static final List<String> SCHEMAS = List.of(
-            Schemas.SCHEMA,
-            Schemas.READER,
-            Schemas.LADEN_READER,
-            Schemas.FEW_EVENTS,
-            Schemas.MORE_EVENTS,
-            Schemas.MOST_EVENTS,
-            "bare",
-            "bench",
-            Schemas.EVENTUATE,
-            Schemas.NAMASTACK,
-            Schemas.NAMASTACK_DEFAULTS,
-            Schemas.GRUELBOX,
-            Schemas.AXON,
-            Schemas.PEKKO);
-
     private final DatabaseServer server;
     private final HikariDataSource pool;
-    private final List<String> schemas = new CopyOnWriteArrayList<>(SCHEMAS);
+    private final List<String> schemas = new CopyOnWriteArrayList<>(BenchTables.SCHEMAS);
+    private volatile @Nullable DelayedNetwork network;
     private boolean closed; // guarded by this
 
     private DatabaseStage(DatabaseServer server) {
@@ -136,9 +70,9 @@ final class DatabaseStage implements AutoCloseable {
         // If the benchmark is interrupted, a private server must stop, and a given one must lose the tables.
         Runtime.getRuntime().addShutdownHook(new Thread(stage::close));
         try {
-            stage.prepare();
+            stage.prepare(plan);
             return stage;
-        } catch (SQLException | RuntimeException e) {
+        } catch (SQLException | IOException | RuntimeException e) {
             stage.close();
             throw e;
         }
@@ -146,37 +80,33 @@ final class DatabaseStage implements AutoCloseable {
 
     /** Rejects existing schemas, because they may belong to someone else and would be dropped at the end. */
     private void refuseStrangers() throws SQLException {
-        for (var schema : SCHEMAS)
+        for (var schema : BenchTables.SCHEMAS)
             if (text("select count(*) from pg_namespace where nspname = '" + schema + "'")
                     .equals("1"))
-                throw new BenchException(
-                        "The given database already has a schema " + schema + ". Use a database without"
-                                + " these schemas, which are created and dropped: " + String.join(", ", SCHEMAS));
+                throw new BenchException("The given database already has a schema " + schema
+                        + ". Use a database without" + " these schemas, which are created and dropped: "
+                        + String.join(", ", BenchTables.SCHEMAS));
     }
 
-    private void prepare() throws SQLException {
-        execute(Integer.parseInt(text("show server_version_num")) >= 180_000 ? RISING_ID : RISING_ID_BEFORE_18);
-        execute(Migrations.script(Schemas.SCHEMA));
-        execute(Migrations.script(Schemas.READER));
-        execute(BARE);
-        execute(ACCOUNT);
-        execute(PROGRESS);
-        execute(EVENTUATE_TABLES);
-        for (var peer : new String[] {
-            Schemas.NAMASTACK, Schemas.NAMASTACK_DEFAULTS, Schemas.GRUELBOX, Schemas.AXON, Schemas.PEKKO
-        }) execute("create schema " + peer);
-        for (var schema : new String[] {Schemas.SCHEMA, Schemas.READER})
-            execute("select " + schema + ".inbox_add_day((current_timestamp at time zone 'UTC')::date)");
+    private void prepare(BenchPlan plan) throws SQLException, IOException {
+        BenchTables.create(this);
+        if (plan.release() != null) BenchTables.createForRelease(this, plan.previous());
+        var delay = plan.delay();
+        if (delay != null) network = DelayedNetwork.to(server.place(), delay);
     }
 
+    /** Returns the address for contenders. This stage's own statements take no detour through the proxy. */
     Place place(URI broker) {
-        return server.place().at(broker);
+        var delayed = network;
+        return (delayed == null ? server.place() : delayed.place()).at(broker);
     }
 
     /** Describes the conditions of every result: the server, and how long a write to its disk takes. */
     String settings() throws SQLException, IOException {
+        var delayed = network;
         return "PostgreSQL " + text("show server_version") + ", fsync=" + text("show fsync") + ", synchronous_commit="
-                + text("show synchronous_commit") + ", jit=" + text("show jit") + "; " + server.disk();
+                + text("show synchronous_commit") + ", jit=" + text("show jit") + "; " + server.disk()
+                + (delayed == null ? "" : "; " + delayed.text());
     }
 
     /** Creates one more schema with Tidings' tables, which is dropped like the others. */
@@ -265,6 +195,10 @@ final class DatabaseStage implements AutoCloseable {
 
     private void migrateReader(String schema) throws SQLException {
         execute(Migrations.script(schema));
+        addToday(schema);
+    }
+
+    void addToday(String schema) throws SQLException {
         execute("select " + schema + ".inbox_add_day((current_timestamp at time zone 'UTC')::date)");
     }
 
@@ -276,10 +210,16 @@ final class DatabaseStage implements AutoCloseable {
 
     /** Deletes all traces of orders, for all contenders. */
     void forgetOrders() throws SQLException {
-        execute("truncate tidings.saga, tidings.saga_transition, tidings.saga_participation, bench.progress");
+        forgetSagas(Schemas.SCHEMA);
+        execute("truncate bench.progress");
         execute("truncate eventuate.saga_instance, eventuate.saga_instance_participants, eventuate.received_messages");
-        forgetInboxes();
-        tidy("tidings.outbox", "reader.outbox");
+        forgetInbox(Schemas.READER);
+        tidy("reader.outbox");
+    }
+
+    void forgetSagas(String schema) throws SQLException {
+        execute("truncate %1$s.saga, %1$s.saga_transition, %1$s.saga_participation, %1$s.inbox".formatted(schema));
+        tidy(schema + ".outbox");
     }
 
     void forgetInboxes() throws SQLException {
@@ -303,6 +243,8 @@ final class DatabaseStage implements AutoCloseable {
     }
 
     private void leave() {
+        var delayed = network;
+        if (delayed != null) delayed.close();
         pool.close();
         server.close();
     }

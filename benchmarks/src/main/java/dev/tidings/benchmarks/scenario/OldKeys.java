@@ -1,7 +1,6 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Load;
-import dev.tidings.benchmarks.contender.Schemas;
 import java.sql.SQLException;
 
 /** Keys in the reader's inbox, as if it had handled messages of the benchmark at an even rate for six days. */
@@ -10,7 +9,7 @@ final class OldKeys {
     private OldKeys() {}
 
     /** The ids are UUIDv7 with the message's time, like those of Tidings. */
-    static void insert(DatabaseStage database, int keys) throws SQLException {
+    static void insert(DatabaseStage database, String schema, int keys) throws SQLException {
         database.execute("""
             select %1$s.inbox_add_day((now() at time zone 'UTC')::date - back) from generate_series(1, 6) back;
             insert into %1$s.inbox (consumer, source, id, time, handled_at)
@@ -19,7 +18,7 @@ final class OldKeys {
                    to_timestamp(millis / 1000.0), to_timestamp(millis / 1000.0)
               from generate_series(1, %3$s) i,
                    lateral (select %4$s - 6 * 86400000::bigint * (%3$s - i) / %3$s as millis) m
-            """.formatted(Schemas.READER, Load.QUEUE, keys, System.currentTimeMillis()));
-        database.tidy(Schemas.READER + ".inbox");
+            """.formatted(schema, Load.QUEUE, keys, System.currentTimeMillis()));
+        database.tidy(schema + ".inbox");
     }
 }

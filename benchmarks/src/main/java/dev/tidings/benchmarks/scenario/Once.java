@@ -5,9 +5,10 @@ import dev.tidings.benchmarks.contender.Contender;
 import dev.tidings.benchmarks.contender.InboxContender;
 import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Pace;
+import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.Tally;
 import dev.tidings.benchmarks.contender.TidingsContender;
-import dev.tidings.benchmarks.contender.WorkerProcess;
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import java.io.IOException;
@@ -21,8 +22,8 @@ public final class Once implements Scenario {
 
     private static final List<Library> LIBRARIES = List.of(Library.ONCE, Library.ONCE_BATCHED);
 
-    /** A turn finds this many times the messages of the contender's best turn. */
-    private static final int RESERVE = 3;
+    /** A turn finds messages for this many turns at the contender's best rate. If they run out, its time ends early. */
+    private static final double RESERVE = 1.3;
 
     private static final int PORTIONS = 10;
 
@@ -43,11 +44,18 @@ public final class Once implements Scenario {
     }
 
     @Override
+    public List<Goal> goals() {
+        return List.of(
+                Goal.of(name(), name(), Library.ONCE.label(), 0.7),
+                Goal.of("once, batched", name(), Library.ONCE_BATCHED.label(), 2.5));
+    }
+
+    @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
-        if (!plan.previous().isEmpty()) return besidePrevious(plan);
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open();
-                var crew = Crew.of(LIBRARIES, database.place(stage.uri()));
+                var crew = Crew.of(LIBRARIES, database.place(stage.uri()))
+                        .withPrevious(LIBRARIES, database.place(stage.uri()), plan);
                 var filler = TidingsContender.at(stage.uri())) {
             var pgBench = PgBench.installed(database.place(stage.uri()))
                     .orElseThrow(() -> new BenchException("once is skipped: pgbench is not installed. Debian has it in"
@@ -55,53 +63,38 @@ public final class Once implements Scenario {
             var turns = new Turns(plan, stage, database, filler);
             turns.prepare();
             var competitors = new ArrayList<Competitor>();
-            competitors.add(new Competitor(PgBench.NAME, pgBench.settings(), () -> {
-                turns.tidy();
+            competitors.add(new Competitor(PgBench.NAME, pgBench.settings(), new Rounds.Warm(() -> {
+                turns.tidy(Schemas.READER);
                 return pgBench.run(plan.seconds());
-            }));
-            for (var library : LIBRARIES) competitors.add(turns.of(library.label(), crew.worker(library)));
+            })));
+            for (var member : crew.members()) competitors.add(turns.of(member));
             var explanation = description() + turns.conditions();
             return List.of(
                     ScenarioResult.ofRates(name(), explanation, PgBench.NAME, new Rounds(this, plan).of(competitors)));
         }
     }
 
-    private List<ScenarioResult> besidePrevious(BenchPlan plan) throws Exception {
-        try (var database = DatabaseStage.open(plan);
-                var stage = Stage.open();
-                var releases = Releases.of(Library.ONCE, database.place(stage.uri()), plan);
-                var filler = TidingsContender.at(stage.uri())) {
-            var turns = new Turns(plan, stage, database, filler);
-            turns.prepare();
-            var competitors = releases.competitors(turns::of);
-            var explanation = "inbox and one update a message" + turns.conditions();
-            return List.of(ScenarioResult.ofRates(
-                    name(),
-                    explanation,
-                    BenchPlan.PREVIOUS,
-                    Rounds.fullyWarmed(this, plan).of(competitors)));
-        }
-    }
-
     private record Turns(BenchPlan plan, Stage stage, DatabaseStage database, Contender filler) {
 
         void prepare() throws SQLException {
-            if (plan.keys() > 0) OldKeys.insert(database, plan.keys());
+            if (plan.keys() == 0) return;
+            OldKeys.insert(database, Schemas.READER, plan.keys());
+            if (plan.release() != null) OldKeys.insert(database, Schemas.PREVIOUS + Schemas.READER, plan.keys());
         }
 
         /** A large inbox also keeps the keys of earlier turns. */
-        void tidy() throws SQLException {
+        void tidy(String schema) throws SQLException {
             if (plan.keys() > 0) database.tidy("bench.account");
-            else database.forgetInboxes();
+            else database.forgetInbox(schema);
         }
 
-        Competitor of(String name, WorkerProcess worker) {
-            var most = new AtomicLong(); // handled in one turn
-            return new Competitor(name, worker.consuming(), () -> {
-                fill(most.get() == 0 ? Long.MAX_VALUE : RESERVE * most.get());
-                tidy();
-                var measured = worker.consumeFor(plan.seconds());
-                most.accumulateAndGet(measured.messages(), Math::max);
+        Competitor of(Crew.Member member) {
+            var bestRate = new AtomicLong();
+            return new Competitor(member.name(), member.worker().consuming(), () -> {
+                fill(bestRate.get() == 0 ? Long.MAX_VALUE : (long) (RESERVE * bestRate.get() * plan.seconds()) + 1);
+                tidy(member.own(Schemas.READER));
+                var measured = member.worker().consumeFor(plan.seconds());
+                if (measured.nanos() > 0) bestRate.accumulateAndGet((long) measured.rate(), Math::max);
                 stage.purge();
                 return measured;
             });

@@ -6,24 +6,29 @@ import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.contender.Writers;
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Measures how fast events of committed transactions are published. */
 public final class OutboxRate implements Scenario {
 
-    private static final String TABLE = "tidings.outbox";
+    private static final List<Library> LIBRARIES = List.of(
+            Library.OUTBOX, Library.BARE_OUTBOX, Library.NAMASTACK, Library.NAMASTACK_DEFAULTS, Library.GRUELBOX);
 
-    private static final List<Entrant> ENTRANTS = List.of(
-            new Entrant(Library.OUTBOX, TABLE),
-            new Entrant(Library.BARE_OUTBOX, "bare.outbox"),
-            new Entrant(Library.NAMASTACK, Schemas.NAMASTACK + ".outbox_record"),
-            new Entrant(Library.NAMASTACK_DEFAULTS, Schemas.NAMASTACK_DEFAULTS + ".outbox_record"),
-            new Entrant(Library.GRUELBOX, Schemas.GRUELBOX + ".txno_outbox"));
+    /** Transaction Outbox is the fastest of the other libraries. */
+    private static final List<Library> MAIN = List.of(Library.OUTBOX, Library.BARE_OUTBOX, Library.GRUELBOX);
 
-    private record Entrant(Library library, String table) {}
+    private static final Map<Library, String> TABLES = Map.of(
+            Library.OUTBOX, "tidings.outbox",
+            Library.BARE_OUTBOX, "bare.outbox",
+            Library.NAMASTACK, Schemas.NAMASTACK + ".outbox_record",
+            Library.NAMASTACK_DEFAULTS, Schemas.NAMASTACK_DEFAULTS + ".outbox_record",
+            Library.GRUELBOX, Schemas.GRUELBOX + ".txno_outbox");
 
     @Override
     public String name() {
@@ -41,37 +46,27 @@ public final class OutboxRate implements Scenario {
     }
 
     @Override
+    public List<Goal> goals() {
+        return List.of(Goal.of(name(), name(), Library.OUTBOX.label(), 1));
+    }
+
+    @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
-        if (!plan.previous().isEmpty()) return besidePrevious(plan);
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open();
-                var crew = Crew.of(ENTRANTS.stream().map(Entrant::library).toList(), database.place(stage.uri()))) {
+                var crew = Crew.of(plan.goalsOnly() ? MAIN : LIBRARIES, database.place(stage.uri()))
+                        .withPrevious(List.of(Library.OUTBOX), database.place(stage.uri()), plan)) {
             var turns = new Turns(plan, stage, database);
             var competitors = new ArrayList<Competitor>();
-            for (var entrant : ENTRANTS) {
-                var library = entrant.library();
-                competitors.add(turns.of(library.label(), crew.worker(library), entrant.table()));
+            for (var member : crew.members()) {
+                var table = member.own(Objects.requireNonNull(TABLES.get(member.library())));
+                competitors.add(turns.of(member.name(), member.worker(), table));
             }
             var explanation = description() + "; " + Load.BODY_BYTES + " bytes, " + Writers.COUNT
                     + " writers, each a transaction for each event, at most " + Writers.MOST_WAITING
                     + " rows waiting. Rows gone a second. " + database.settings() + ".";
             return List.of(ScenarioResult.ofRates(
                     name(), explanation, Library.BARE_OUTBOX.label(), new Rounds(this, plan).of(competitors)));
-        }
-    }
-
-    private List<ScenarioResult> besidePrevious(BenchPlan plan) throws Exception {
-        try (var database = DatabaseStage.open(plan);
-                var stage = Stage.open();
-                var releases = Releases.of(Library.OUTBOX, database.place(stage.uri()), plan)) {
-            var turns = new Turns(plan, stage, database);
-            var competitors = releases.competitors((name, worker) -> turns.of(name, worker, TABLE));
-            var explanation = description() + ". " + database.settings() + ".";
-            return List.of(ScenarioResult.ofRates(
-                    name(),
-                    explanation,
-                    BenchPlan.PREVIOUS,
-                    Rounds.fullyWarmed(this, plan).of(competitors)));
         }
     }
 

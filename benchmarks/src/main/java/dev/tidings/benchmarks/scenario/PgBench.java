@@ -4,6 +4,7 @@ import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.InboxContender;
 import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Place;
+import dev.tidings.benchmarks.contender.RoundTrips;
 import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.report.Measurement;
 import java.io.IOException;
@@ -21,6 +22,9 @@ final class PgBench {
 
     private static final Path PACKAGES = Path.of("/usr/lib/postgresql");
     private static final int THREADS = 2;
+    private static final Path STAT = Path.of("/proc/self/stat");
+    private static final int CHILDRENS_TIME = 13;
+    private static final long TICK_NANOS = 10_000_000;
     private static final Pattern RATE = Pattern.compile("tps = ([0-9.]+)");
     private static final Pattern TRANSACTIONS = Pattern.compile("number of transactions actually processed: (\\d+)");
 
@@ -65,7 +69,10 @@ final class PgBench {
         var script = Files.createTempFile("tidings-pgbench", ".sql");
         try {
             Files.writeString(script, SCRIPT);
-            return measured(told(script, Math.max(1, Math.round(seconds))));
+            long cpu = childrensCpu();
+            long roundTrips = RoundTrips.soFar();
+            var told = told(script, Math.max(1, Math.round(seconds)));
+            return measured(told, difference(childrensCpu(), cpu), difference(RoundTrips.soFar(), roundTrips));
         } finally {
             Files.delete(script);
         }
@@ -96,11 +103,24 @@ final class PgBench {
         }
     }
 
-    private static Measurement measured(String told) {
+    /** Returns the CPU time of this process's children that have ended; see proc_pid_stat(5). */
+    private static long childrensCpu() throws IOException {
+        if (!Files.isReadable(STAT)) return Measurement.UNKNOWN;
+        var stat = Files.readString(STAT);
+        var words = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return (Long.parseLong(words[CHILDRENS_TIME]) + Long.parseLong(words[CHILDRENS_TIME + 1])) * TICK_NANOS;
+    }
+
+    private static long difference(long now, long before) {
+        return before == Measurement.UNKNOWN ? Measurement.UNKNOWN : now - before;
+    }
+
+    private static Measurement measured(String told, long cpuNanos, long roundTrips) {
         var rate = RATE.matcher(told);
         var transactions = TRANSACTIONS.matcher(told);
         if (!rate.find() || !transactions.find()) throw new BenchException("pgbench printed no rate:\n" + told);
         long messages = Long.parseLong(transactions.group(1));
-        return Measurement.ofRate(messages, (long) (messages * 1e9 / Double.parseDouble(rate.group(1))));
+        return Measurement.ofProgram(
+                messages, (long) (messages * 1e9 / Double.parseDouble(rate.group(1))), cpuNanos, roundTrips);
     }
 }

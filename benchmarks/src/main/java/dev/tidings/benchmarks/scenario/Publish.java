@@ -5,6 +5,7 @@ import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.contender.WorkerProcess;
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import java.util.ArrayList;
@@ -24,35 +25,29 @@ public final class Publish implements Scenario {
     }
 
     @Override
+    public List<Goal> goals() {
+        return List.of(Goal.of(name(), name(), Library.TIDINGS.label(), 0.95));
+    }
+
+    @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
-        if (!plan.previous().isEmpty()) return besidePrevious(plan);
+        var libraries = plan.goalsOnly() ? Library.MAIN : Library.COMPARED;
         try (var stage = Stage.open();
-                var crew = Crew.of(Library.COMPARED, Place.of(stage.uri()))) {
+                var crew = Crew.of(libraries, Place.of(stage.uri()))
+                        .withPrevious(List.of(Library.TIDINGS), Place.of(stage.uri()), plan)) {
             var competitors = new ArrayList<Competitor>();
-            for (var library : Library.COMPARED)
-                competitors.add(turns(library.label(), crew.worker(library), stage, plan));
+            for (var member : crew.members()) competitors.add(turns(member.name(), member.worker(), stage, plan));
             var perfTest = new PerfTest(stage.uri());
-            competitors.add(new Competitor(PerfTest.NAME, perfTest.publishing(), () -> {
-                var measured = perfTest.publish(plan.seconds());
-                stage.purge();
-                return measured;
-            }));
+            if (!plan.goalsOnly())
+                competitors.add(new Competitor(PerfTest.NAME, perfTest.publishing(), () -> {
+                    var measured = perfTest.publish(plan.seconds());
+                    stage.purge();
+                    return measured;
+                }));
             var explanation = description() + "; " + Load.BODY_BYTES + " bytes, persistent, " + Load.IN_FLIGHT
                     + " in flight, into one quorum queue.";
             return List.of(ScenarioResult.ofRates(
                     name(), explanation, Library.BARE.label(), new Rounds(this, plan).of(competitors)));
-        }
-    }
-
-    private List<ScenarioResult> besidePrevious(BenchPlan plan) throws Exception {
-        try (var stage = Stage.open();
-                var releases = Releases.of(Library.TIDINGS, Place.of(stage.uri()), plan)) {
-            var competitors = releases.competitors((name, worker) -> turns(name, worker, stage, plan));
-            return List.of(ScenarioResult.ofRates(
-                    name(),
-                    description() + ".",
-                    BenchPlan.PREVIOUS,
-                    Rounds.fullyWarmed(this, plan).of(competitors)));
         }
     }
 

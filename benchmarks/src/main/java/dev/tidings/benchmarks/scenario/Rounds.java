@@ -52,6 +52,14 @@ public final class Rounds {
         Measurement take() throws Exception;
     }
 
+    /** The work of a competitor that needs no warm-up, because no JVM runs it. */
+    record Warm(Turn turn) implements Turn {
+        @Override
+        public Measurement take() throws Exception {
+            return turn.take();
+        }
+    }
+
     List<Series> of(List<Competitor> competitors) throws Exception {
         if (leastWarmUp > 0) for (var competitor : competitors) warmUp(competitor);
         var measured = new ArrayList<List<Measurement>>();
@@ -70,6 +78,7 @@ public final class Rounds {
     }
 
     private void warmUp(Competitor competitor) throws Exception {
+        if (competitor.turn() instanceof Warm) return;
         double before = Double.MAX_VALUE;
         for (int turn = 1; turn <= plan.mostWarmUp(); turn++) {
             double cost = competitor.turn().take().cpuPerMessage();

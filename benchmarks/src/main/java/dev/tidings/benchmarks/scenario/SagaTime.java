@@ -4,6 +4,8 @@ import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Orders;
 import dev.tidings.benchmarks.contender.Pace;
+import dev.tidings.benchmarks.contender.Schemas;
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
@@ -32,15 +34,22 @@ public final class SagaTime implements Scenario {
     }
 
     @Override
+    public List<Goal> goals() {
+        return List.of(Goal.of(name(), name(), Library.SAGA.label(), 1));
+    }
+
+    @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open();
-                var crew = Crew.of(LIBRARIES, database.place(stage.uri()))) {
+                var crew = Crew.of(LIBRARIES, database.place(stage.uri()))
+                        .withPrevious(List.of(Library.SAGA), database.place(stage.uri()), plan)) {
             var competitors = new ArrayList<Competitor>();
-            for (var library : LIBRARIES) {
-                var worker = crew.worker(library);
-                competitors.add(new Competitor(library.label(), worker.publishing(), () -> {
+            for (var member : crew.members()) {
+                var worker = member.worker();
+                competitors.add(new Competitor(member.name(), worker.publishing(), () -> {
                     database.forgetOrders();
+                    if (member.isPrevious()) database.forgetSagas(member.own(Schemas.SCHEMA));
                     return worker.publish(new Pace(plan.seconds(), 0));
                 }));
             }

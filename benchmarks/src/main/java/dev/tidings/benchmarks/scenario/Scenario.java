@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.scenario;
 
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import java.util.List;
 
@@ -15,6 +16,11 @@ public interface Scenario {
     /** Returns the default time for one contender in one round. */
     default double usualSeconds() {
         return 5;
+    }
+
+    /** Returns this scenario's rows in the table of {@code --goals}. */
+    default List<Goal> goals() {
+        return List.of();
     }
 
     /** Returns one result, or several from the same rounds. */

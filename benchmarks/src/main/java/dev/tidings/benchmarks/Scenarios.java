@@ -1,0 +1,104 @@
+package dev.tidings.benchmarks;
+
+import dev.tidings.benchmarks.scenario.Backlog;
+import dev.tidings.benchmarks.scenario.Both;
+import dev.tidings.benchmarks.scenario.Bystanders;
+import dev.tidings.benchmarks.scenario.CommitToEffect;
+import dev.tidings.benchmarks.scenario.ConsoleCost;
+import dev.tidings.benchmarks.scenario.Consume;
+import dev.tidings.benchmarks.scenario.Drain;
+import dev.tidings.benchmarks.scenario.EventAppends;
+import dev.tidings.benchmarks.scenario.EventCases;
+import dev.tidings.benchmarks.scenario.EventGrowth;
+import dev.tidings.benchmarks.scenario.EventHandling;
+import dev.tidings.benchmarks.scenario.HalfFails;
+import dev.tidings.benchmarks.scenario.HeldSnapshot;
+import dev.tidings.benchmarks.scenario.Latency;
+import dev.tidings.benchmarks.scenario.MonitoringCost;
+import dev.tidings.benchmarks.scenario.Once;
+import dev.tidings.benchmarks.scenario.OutboxLatency;
+import dev.tidings.benchmarks.scenario.OutboxRate;
+import dev.tidings.benchmarks.scenario.Publish;
+import dev.tidings.benchmarks.scenario.Retry;
+import dev.tidings.benchmarks.scenario.SagaTime;
+import dev.tidings.benchmarks.scenario.Scenario;
+import dev.tidings.benchmarks.scenario.Startup;
+import dev.tidings.benchmarks.scenario.Waiting;
+import dev.tidings.benchmarks.scenario.WaitingOnce;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The scenarios of the command line. */
+record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
+
+    static final String PIECES = "pieces";
+
+    /** The scenarios that run by default. */
+    static final List<Scenario> USUAL = List.of(new Publish(), new Consume(), new Both(), new Latency(), new Waiting());
+
+    static final List<Scenario> ON_REQUEST = List.of(
+            new Startup(),
+            new CommitToEffect(),
+            new OutboxRate(),
+            new Once(),
+            new MonitoringCost(),
+            new EventAppends(),
+            new EventCases(),
+            new EventHandling(),
+            new EventGrowth(),
+            new Retry(),
+            new HalfFails(),
+            new SagaTime(),
+            new WaitingOnce(),
+            new OutboxLatency(),
+            new Backlog(),
+            new Drain(),
+            new HeldSnapshot(),
+            new Bystanders(),
+            new ConsoleCost());
+
+    /**
+     * Returns the scenarios in their own order, so that the expensive ones come last. Without names, returns the usual
+     * ones.
+     *
+     * @throws IllegalArgumentException if a name is unknown
+     */
+    List<Scenario> named(List<String> names) {
+        if (names.isEmpty()) return usual;
+        Set<String> known = all().map(Scenario::name).collect(Collectors.toCollection(LinkedHashSet::new));
+        known.add(PIECES);
+        for (var name : names)
+            if (!known.contains(name))
+                throw new IllegalArgumentException(
+                        "Unknown scenario " + name + ". Choose from: " + String.join(", ", known) + ".");
+        return all().filter(scenario -> names.contains(scenario.name())).toList();
+    }
+
+    List<Scenario> withGoals() {
+        return all().filter(scenario -> !scenario.goals().isEmpty()).toList();
+    }
+
+    private Stream<Scenario> all() {
+        return Stream.concat(usual.stream(), onRequest.stream());
+    }
+
+    /** Returns the lines at the end of {@code --help}. */
+    String[] help() {
+        var lines = new ArrayList<String>();
+        lines.add("");
+        lines.add("Scenarios that run by default:");
+        for (var scenario : usual) lines.add(line(scenario.name(), scenario.description()));
+        lines.add("Scenarios that run only if named (after startup, with PostgreSQL):");
+        for (var scenario : onRequest) lines.add(line(scenario.name(), scenario.description()));
+        lines.add(line(PIECES, "cost of each step without a network, measured by JMH"));
+        return lines.toArray(String[]::new);
+    }
+
+    private static String line(String name, String description) {
+        return "  %-16s %s".formatted(name, description).replace("%", "%%");
+    }
+}
