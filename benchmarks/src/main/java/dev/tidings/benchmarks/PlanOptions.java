@@ -73,7 +73,7 @@ final class PlanOptions {
             names = "--previous",
             paramLabel = "DIR",
             description = "A built checkout of an earlier release. It joins the scenarios publish, consume, outbox,"
-                    + " once, saga, events and startup, with tables of its own.")
+                    + " once, commit-to-effect, saga, events and startup, with tables of its own.")
     private @Nullable Path previous;
 
     @Option(

@@ -42,6 +42,14 @@ final class Crew implements AutoCloseable {
         return this;
     }
 
+    /** Returns workers that all run an earlier release, with this class path. */
+    static Crew ofPrevious(List<Library> libraries, Place place, String classPath) {
+        var crew = new Crew();
+        for (var library : libraries)
+            crew.members.add(new Member(library, WorkerProcess.startPrevious(library, place, classPath), true));
+        return crew;
+    }
+
     List<Member> members() {
         return List.copyOf(members);
     }

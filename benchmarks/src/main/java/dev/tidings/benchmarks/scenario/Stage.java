@@ -73,6 +73,13 @@ final class Stage implements AutoCloseable {
         return URI.create("amqp://" + RESTRICTED + ":" + RESTRICTED + "@127.0.0.1:" + node.port());
     }
 
+    /** Creates a virtual host, for contenders whose queues have the same names as those of others. */
+    URI virtualHost(String name) {
+        node.ctl("add_vhost", name);
+        node.ctl("set_permissions", "-p", name, uri().getUserInfo().split(":", -1)[0], ".*", ".*", ".*");
+        return uri().resolve("/" + name);
+    }
+
     void declare(String queue) throws IOException {
         channel.queueDeclare(queue, true, false, false, QUORUM);
     }

@@ -9,6 +9,8 @@ import java.util.StringJoiner;
 /** The library in a built checkout of an earlier release, for runs beside the current code. */
 public final class PreviousRelease {
 
+    private static final String STARTER = "spring-boot-starter";
+
     private PreviousRelease() {}
 
     /**
@@ -21,6 +23,20 @@ public final class PreviousRelease {
         for (var module : new String[] {"core", "json", "rabbitmq", "postgres"})
             classPath.add(jarIn(checkout.resolve(module).resolve("target")).toString());
         return classPath.add(System.getProperty("java.class.path")).toString();
+    }
+
+    /**
+     * Like {@link #classPath}, for a Spring application. It leaves out the current starter, because Spring Boot reads
+     * the {@code spring.factories} of every jar.
+     */
+    public static String classPathWithStarter(Path checkout) {
+        var classPath = new StringJoiner(File.pathSeparator);
+        for (var module : new String[] {"micrometer", STARTER})
+            classPath.add(jarIn(checkout.resolve(module).resolve("target")).toString());
+        for (var entry : classPath(checkout).split(File.pathSeparator, -1))
+            if (!entry.contains("tidings-" + STARTER) && !entry.contains(File.separator + STARTER + File.separator))
+                classPath.add(entry);
+        return classPath.toString();
     }
 
     private static Path jarIn(Path target) {
