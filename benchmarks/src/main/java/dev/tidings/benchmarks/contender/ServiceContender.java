@@ -36,7 +36,8 @@ public final class ServiceContender implements Contender {
                         "spring.datasource.password", place.password(),
                         "spring.rabbitmq.addresses", place.broker().toString(),
                         "tidings.broker.uri", place.broker().toString(),
-                        "tidings.store.schema", service == Service.SUBSCRIBER ? Schemas.READER : Schemas.SCHEMA),
+                        "tidings.store.schema",
+                                Schemas.own(service == Service.SUBSCRIBER ? Schemas.READER : Schemas.SCHEMA)),
                 this::tookEffect);
     }
 

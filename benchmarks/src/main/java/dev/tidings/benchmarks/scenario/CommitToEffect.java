@@ -4,9 +4,11 @@ import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Pace;
+import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.ServiceContender;
 import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.contender.Writers;
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
@@ -14,7 +16,9 @@ import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.Service;
 import dev.tidings.benchmarks.service.SpringStack;
+import dev.tidings.testkit.internal.compatibility.PreviousRelease;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -22,9 +26,13 @@ import java.util.Locale;
 public final class CommitToEffect implements Scenario {
 
     private static final String BASELINE = Library.MODULITH.label();
+    private static final String TIDINGS = Library.STARTER_PUBLISHER.label();
+    private static final String BATCHED = TIDINGS + ", batched(" + Service.BATCH + ")";
 
-    private static final List<Library> SERVICES =
-            List.of(Library.RABBIT_LISTENER, Library.MODULITH, Library.STARTER_SUBSCRIBER, Library.STARTER_PUBLISHER);
+    /** Each pair is a subscriber and its publisher. */
+    private static final List<Library> SPRING = List.of(Library.RABBIT_LISTENER, Library.MODULITH);
+
+    private static final List<Library> STARTER = List.of(Library.STARTER_SUBSCRIBER, Library.STARTER_PUBLISHER);
 
     private static final String LACKS = ". Unlike Tidings, it sends the events of a subject in any order, sends again"
             + " only after a restart, redelivers a failed message at once and without end, and never deletes its rows"
@@ -53,6 +61,11 @@ public final class CommitToEffect implements Scenario {
     }
 
     @Override
+    public List<Goal> goals() {
+        return List.of(Goal.of(name(), name(), TIDINGS, 3), Goal.of(name() + ", batched", name(), BATCHED, 3));
+    }
+
+    @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.withoutRollOver();
@@ -60,8 +73,10 @@ public final class CommitToEffect implements Scenario {
             database.execute(Books.script(Books.SENT));
             database.execute(Books.script(Books.RECEIVED));
             database.execute(SpringStack.TABLES);
-            try (var crew = Crew.of(SERVICES, database.place(stage.uri()))) {
-                var turns = new Turns(database, shared, crew);
+            try (var spring = Crew.of(SPRING, database.place(stage.uri()));
+                    var tidings = Crew.of(STARTER, database.place(stage.uri()));
+                    var previous = previous(plan, database, stage)) {
+                var turns = new Turns(database, shared, spring, tidings, previous);
                 var rates = new Rounds(this, plan).of(turns.at(new Pace(plan.seconds(), 0)));
                 int half = Math.max(1, (int) (medianRate(rates.getFirst()) / 2));
                 var tails = Rounds.allCounted(this, plan).of(turns.at(new Pace(plan.seconds() * LATENCY_SHARE, half)));
@@ -70,6 +85,14 @@ public final class CommitToEffect implements Scenario {
                         ScenarioResult.ofTails(name() + " latency", ofTails(half), BASELINE, tails));
             }
         }
+    }
+
+    /** Returns no workers if the plan has no earlier release. */
+    private static Crew previous(BenchPlan plan, DatabaseStage database, Stage stage) {
+        var release = plan.release();
+        if (release == null) return Crew.of(List.of(), database.place(stage.uri()));
+        return Crew.ofPrevious(
+                STARTER, database.place(stage.virtualHost("previous")), PreviousRelease.classPathWithStarter(release));
     }
 
     private String ofRates() {
@@ -96,32 +119,42 @@ public final class CommitToEffect implements Scenario {
 
         private final DatabaseStage database;
         private final SharedTurn shared;
-        private final Hop spring;
-        private final Hop tidings;
+        private final Crew spring;
+        private final Crew tidings;
+        private final Crew previous;
         private long commits; // of all turns
 
-        Turns(DatabaseStage database, SharedTurn shared, Crew crew) {
+        Turns(DatabaseStage database, SharedTurn shared, Crew spring, Crew tidings, Crew previous) {
             this.database = database;
             this.shared = shared;
-            this.spring = new Hop(crew.worker(Library.MODULITH), crew.worker(Library.RABBIT_LISTENER));
-            this.tidings = new Hop(crew.worker(Library.STARTER_PUBLISHER), crew.worker(Library.STARTER_SUBSCRIBER));
+            this.spring = spring;
+            this.tidings = tidings;
+            this.previous = previous;
         }
 
         /** Returns the baseline first. */
         List<Competitor> at(Pace pace) {
-            var name = Library.STARTER_PUBLISHER.label();
-            return List.of(
-                    new Competitor(BASELINE, spring.settings() + LACKS, () -> take(spring, pace, false)),
-                    new Competitor(name, tidings.settings(), () -> take(tidings, pace, false)),
-                    new Competitor(
-                            name + ", batched(" + Service.BATCH + ")",
-                            tidings.settings() + ", but batched=" + Service.BATCH,
-                            () -> take(tidings, pace, true)));
+            var all = new ArrayList<Competitor>();
+            var settings = hop(tidings).settings();
+            all.add(new Competitor(BASELINE, hop(spring).settings() + LACKS, () -> take(spring, pace, false)));
+            all.add(new Competitor(TIDINGS, settings, () -> take(tidings, pace, false)));
+            all.add(new Competitor(
+                    BATCHED, settings + ", but batched=" + Service.BATCH, () -> take(tidings, pace, true)));
+            if (!previous.members().isEmpty())
+                all.add(new Competitor(
+                        Series.previous(TIDINGS), hop(previous).settings(), () -> take(previous, pace, false)));
+            return all;
+        }
+
+        private static Hop hop(Crew pair) {
+            return new Hop(
+                    pair.members().getLast().worker(), pair.members().getFirst().worker());
         }
 
         /** A turn lasts from its first transaction to its last effect, so that no work is left out. */
-        private Measurement take(Hop services, Pace pace, boolean batched) throws SQLException {
-            tidy();
+        private Measurement take(Crew pair, Pace pace, boolean batched) throws SQLException {
+            var services = hop(pair);
+            tidy(pair.members().getFirst());
             shared.begin(batched, untimed(pace));
             services.consumer().consume();
             services.consumer().soFar(); // its answer shows that the subscriber counts
@@ -138,11 +171,11 @@ public final class CommitToEffect implements Scenario {
         }
 
         /** Does not analyze the Spring stack's empty tables, which would lead the planner to scan them. */
-        private void tidy() throws SQLException {
+        private void tidy(Crew.Member next) throws SQLException {
             database.execute("truncate " + SpringStack.PUBLICATIONS);
             database.execute("truncate " + SpringStack.HANDLED);
-            database.forgetInboxes();
-            database.tidy("tidings.outbox", Books.SENT, Books.RECEIVED);
+            database.forgetInbox(next.own(Schemas.READER));
+            database.tidy(next.own(Schemas.SCHEMA) + ".outbox", Books.SENT, Books.RECEIVED);
         }
 
         private void requireOneEffectEach() throws SQLException {
