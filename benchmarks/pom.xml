@@ -16,6 +16,7 @@
     <tests.longest>1800</tests.longest>
     <axon.version>4.13.0</axon.version>
     <byte-buddy.version>1.18.3</byte-buddy.version>
+    <dbos.version>1.1.0-m6</dbos.version>
     <eventuate-tram-sagas.version>0.25.0.RELEASE</eventuate-tram-sagas.version>
     <eventuate-tram.version>0.36.0.RELEASE</eventuate-tram.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -25,8 +26,8 @@
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <pekko.version>1.1.3</pekko.version>
     <perf-test.version>2.22.1</perf-test.version>
-    <spring-amqp.version>4.1.2</spring-amqp.version>
-    <spring-framework.version>7.0.10</spring-framework.version>
+    <spring-amqp.version>4.1.3</spring-amqp.version>
+    <spring-framework.version>7.0.11</spring-framework.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
     <transaction-outbox.version>4.2.268</transaction-outbox.version>
     <xchart.version>3.8.8</xchart.version>
@@ -257,6 +258,11 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_2.13</artifactId>
       <version>${pekko.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.dbos</groupId>
+      <artifactId>transact</artifactId>
+      <version>${dbos.version}</version>
     </dependency>
     <dependency>
       <groupId>io.eventuate.tram.sagas</groupId>

@@ -231,6 +231,12 @@ public enum Library {
             return new EventuateSagas(place);
         }
     },
+    DBOS("DBOS, no broker") {
+        @Override
+        Contender at(Place place) {
+            return new DbosOrders(place);
+        }
+    },
     READING("Tidings") {
         @Override
         Contender at(Place place) {

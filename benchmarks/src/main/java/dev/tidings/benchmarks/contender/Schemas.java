@@ -35,6 +35,7 @@ public final class Schemas {
     public static final String NAMASTACK_DEFAULTS = "namastack_defaults";
     public static final String GRUELBOX = "gruelbox";
     public static final String EVENTUATE = "eventuate";
+    public static final String DBOS = "dbos";
     public static final String AXON = "axon";
     public static final String PEKKO = "pekko";
 

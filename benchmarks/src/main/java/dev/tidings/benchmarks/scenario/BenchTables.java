@@ -78,6 +78,7 @@ final class BenchTables {
             "bare",
             "bench",
             Schemas.EVENTUATE,
+            Schemas.DBOS,
             Schemas.NAMASTACK,
             Schemas.NAMASTACK_DEFAULTS,
             Schemas.GRUELBOX,
@@ -98,7 +99,7 @@ final class BenchTables {
         database.execute(PROGRESS);
         database.execute(EVENTUATE_TABLES);
         for (var peer : new String[] {
-            Schemas.NAMASTACK, Schemas.NAMASTACK_DEFAULTS, Schemas.GRUELBOX, Schemas.AXON, Schemas.PEKKO
+            Schemas.NAMASTACK, Schemas.NAMASTACK_DEFAULTS, Schemas.GRUELBOX, Schemas.DBOS, Schemas.AXON, Schemas.PEKKO
         }) database.execute("create schema " + peer);
         for (var schema : List.of(Schemas.SCHEMA, Schemas.READER)) database.addToday(schema);
     }
