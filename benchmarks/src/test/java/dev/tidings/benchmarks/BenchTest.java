@@ -3,6 +3,7 @@ package dev.tidings.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.benchmarks.contender.BenchException;
+import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.Outcomes;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.BenchPlan;
@@ -51,6 +52,9 @@ class BenchTest {
                         "--held",
                         "--rows",
                         "--database",
+                        "--database-delay",
+                        "--previous",
+                        "--goals",
                         "--json",
                         "--plot",
                         "--help",
@@ -90,6 +94,37 @@ class BenchTest {
         assertThat(execute("publish", "--database", "postgres://here/bench")).isEqualTo(2);
 
         assertThat(err.toString()).contains("jdbc:postgresql://host:port/database, not postgres://here/bench");
+    }
+
+    @Test
+    void a_delay_needs_its_unit() {
+        assertThat(execute("publish", "--database-delay", "1")).isEqualTo(2);
+        assertThat(execute("publish", "--database-delay", "-1ms")).isEqualTo(2);
+        assertThat(execute("publish", "--database-delay", "0.5ms")).isZero();
+
+        assertThat(err.toString()).contains("--database-delay must be below 100ms, such as 1ms or 0.5ms, not 1");
+        assertThat(ran).hasSize(1);
+    }
+
+    @Test
+    void goals_run_the_scenarios_that_have_one_and_end_with_their_table() throws IOException {
+        var json = directory.resolve("report.json");
+        var plot = directory.resolve("plot.svg");
+        var withGoal = new Made("publish", Outcomes.PUBLISH) {
+            @Override
+            public List<Goal> goals() {
+                return List.of(Goal.of("publish", "publish", "Tidings", 0.95));
+            }
+        };
+        var usual = List.<Scenario>of(withGoal, made("consume", Outcomes.CONSUME));
+
+        assertThat(execute(usual, "--goals", "--json", json.toString(), "--plot", plot.toString()))
+                .isZero();
+
+        assertThat(ran).containsExactly("publish 3.0 5");
+        assertThat(out.toString()).contains("0.95 missed");
+        assertThat(Files.readString(json)).contains("\"met\" : false");
+        assertThat(Files.readString(plot)).contains("goal 0.95 missed");
     }
 
     @Test

@@ -16,29 +16,26 @@ import dev.tidings.benchmarks.scenario.OutboxLatency;
 import dev.tidings.benchmarks.scenario.OutboxRate;
 import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.WaitingOnce;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Like {@link ShortRunTest}, for scenarios with a database. */
 @Tag("rabbitmq")
 @Tag("faults")
+@ExtendWith(ShortRuns.class)
 class ShortDatabaseRunTest {
 
-    /** One turn shows that a second one can follow. More would only improve figures that no test reads. */
-    private static final int WARM_UP = 1;
-
-    /** This scenario fails if a turn completes no order, which a cold JVM on a busy machine may do. */
-    private static final int WARM_UP_OF_SAGAS = 2;
-
-    private static final BenchPlan SHORT = new BenchPlan(1, 1, 20_000, 2).warmedAtMost(WARM_UP);
+    private static final BenchPlan SHORT = ShortRuns.of(1);
 
     /** One of the libraries polls every two seconds. */
     private static final double LONGER_THAN_A_POLL = 2;
 
     @Test
     void rows_of_all_outboxes_go() throws Exception {
-        var outcome = only(ShortRuns.untilEachHasMessages(new OutboxRate(), LONGER_THAN_A_POLL, WARM_UP));
+        var outcome = only(new OutboxRate().run(ShortRuns.of(LONGER_THAN_A_POLL)));
 
         assertThat(outcome.explanation()).contains("fsync=on", "synchronous_commit=on", "takes");
         assertThat(contenders(outcome))
@@ -70,7 +67,7 @@ class ShortDatabaseRunTest {
 
     @Test
     void all_event_stores_append_and_read() throws Exception {
-        var outcomes = ShortRuns.untilEachHasMessages(new EventAppends(), 1, WARM_UP);
+        var outcomes = new EventAppends().run(ShortRuns.of(0.5));
 
         assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
             assertThat(contenders(outcome))
@@ -82,20 +79,26 @@ class ShortDatabaseRunTest {
 
     @Test
     @Tag("pgbench")
-    void messages_are_handled_once_beside_pgbench() throws Exception {
-        var outcome = only(ShortRuns.untilEachHasMessages(new Once(), 1, WARM_UP));
+    void messages_are_handled_once_beside_pgbench_through_a_proxy() throws Exception {
+        var outcome = only(new Once().run(ShortRuns.of(0.5).withDelay(Duration.ofMillis(1))));
 
         assertThat(contenders(outcome)).containsExactly("pgbench", "Tidings", "Tidings, batched(50)");
+        assertThat(outcome.explanation()).contains("a proxy adds");
+        assertThat(rounds(outcome))
+                .allSatisfy(round -> assertThat(round.roundTrips()).isPositive());
+        // Each of pgbench's four statements is a round trip.
+        assertThat(rounds(outcome).getFirst().roundTrips())
+                .isGreaterThan(4 * rounds(outcome).getFirst().messages());
         assertThat(rounds(outcome))
                 .allSatisfy(round -> assertThat(round.messages()).isPositive());
     }
 
     @Test
     void orders_are_completed_by_a_saga_and_by_hand() throws Exception {
-        var outcome = only(ShortRuns.untilEachHasMessages(new SagaTime(), 2, WARM_UP_OF_SAGAS));
+        var outcome = only(new SagaTime().run(SHORT));
 
         assertThat(outcome.compared()).isEqualTo(ScenarioResult.Compared.TIME);
-        assertThat(contenders(outcome)).containsExactly("saga", "by hand", "Eventuate, no broker");
+        assertThat(contenders(outcome)).containsExactly("saga", "by hand", "Eventuate, no broker", "DBOS, no broker");
         assertThat(rounds(outcome))
                 .allSatisfy(round -> assertThat(round.messages()).isPositive());
     }
@@ -109,7 +112,7 @@ class ShortDatabaseRunTest {
 
     @Test
     void slow_transactions_reach_their_handlers() throws Exception {
-        var outcome = only(new OutboxLatency().run(new BenchPlan(2, 1).warmedAtMost(WARM_UP)));
+        var outcome = only(new OutboxLatency().run(ShortRuns.of(2)));
 
         assertThat(rounds(outcome)).singleElement().satisfies(round -> {
             assertThat(round.messages()).isEqualTo(1_000);

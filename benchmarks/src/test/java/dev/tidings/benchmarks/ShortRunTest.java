@@ -10,15 +10,17 @@ import dev.tidings.benchmarks.scenario.Waiting;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Checks that the benchmarks work. Such a short run gives no useful numbers. */
 @Tag("rabbitmq")
+@ExtendWith(ShortRuns.class)
 class ShortRunTest {
 
     @Test
     @Tag("faults")
     void every_contender_passes_messages_between_two_processes() throws Exception {
-        var outcomes = ShortRuns.untilEachHasMessages(new Both(), 0.5);
+        var outcomes = new Both().run(ShortRuns.of(0.5));
 
         assertThat(outcomes).singleElement().satisfies(outcome -> {
             assertThat(outcome.baseline()).isEqualTo("PerfTest");

@@ -1,29 +1,27 @@
 package dev.tidings.benchmarks;
 
-import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.BenchPlan;
-import dev.tidings.benchmarks.scenario.Scenario;
-import java.util.List;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A turn lasts for a fixed time, in which a busy machine may pass no message. Tests must not depend on that rate. */
-final class ShortRuns {
+/** Makes runs cheap whose figures nobody reads. Their workers end before the optimising compiler could pay off. */
+final class ShortRuns implements BeforeAllCallback, AfterAllCallback {
 
-    private static final double MOST_SECONDS = 8;
+    private static final String OPTIONS = "bench.options";
 
-    private ShortRuns() {}
-
-    /** Runs one round, again with longer turns while a contender has no message. Returns the last run. */
-    static List<ScenarioResult> untilEachHasMessages(Scenario scenario, double seconds) throws Exception {
-        return untilEachHasMessages(scenario, seconds, new BenchPlan(seconds, 1).mostWarmUp());
+    /** Returns one round without a warm-up. A turn without a message is repeated, so no test depends on a rate. */
+    static BenchPlan of(double seconds) {
+        return new BenchPlan(seconds, 1, 20_000, seconds).warmedAtMost(0);
     }
 
-    /** Does the same after at most so many turns of warm-up. */
-    static List<ScenarioResult> untilEachHasMessages(Scenario scenario, double seconds, int warmUp) throws Exception {
-        var outcomes = scenario.run(new BenchPlan(seconds, 1).warmedAtMost(warmUp));
-        boolean passed = outcomes.stream()
-                .flatMap(outcome -> outcome.series().stream())
-                .flatMap(series -> series.rounds().stream())
-                .allMatch(round -> round.messages() > 0);
-        return passed || seconds >= MOST_SECONDS ? outcomes : untilEachHasMessages(scenario, seconds * 2, warmUp);
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        System.setProperty(OPTIONS, "-XX:TieredStopAtLevel=1;-XX:+UseSerialGC");
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        System.clearProperty(OPTIONS);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 public final class Rounds {
 
     private static final int LEAST_WARM_UP = 2;
+    private static final int MOST_COLD_TURNS = 10;
 
     /**
      * While the JIT compiler works, the CPU cost of a message falls. A competitor is warm when the change is below this
@@ -68,13 +69,21 @@ public final class Rounds {
         for (int i = 0; i < competitors.size(); i++) order.add(i);
         for (int round = 1; round <= plan.rounds(); round++) {
             ProgressLine.round(scenario, round, plan.rounds());
-            for (int i : order) measured.get(i).add(competitors.get(i).turn().take());
+            for (int i : order) measured.get(i).add(counted(competitors.get(i)));
             Collections.rotate(order, 1);
         }
         var series = new ArrayList<Series>();
         for (int i = 0; i < competitors.size(); i++)
             series.add(new Series(competitors.get(i).name(), competitors.get(i).settings(), measured.get(i)));
         return series;
+    }
+
+    /** Without a warm-up, a cold JVM on a busy machine may pass no message in a turn. That turn is its warm-up. */
+    private Measurement counted(Competitor competitor) throws Exception {
+        var measured = competitor.turn().take();
+        for (int turn = 1; plan.mostWarmUp() == 0 && measured.messages() == 0 && turn < MOST_COLD_TURNS; turn++)
+            measured = competitor.turn().take();
+        return measured;
     }
 
     private void warmUp(Competitor competitor) throws Exception {
