@@ -1,14 +1,14 @@
 package dev.tidings.benchmarks.contender;
 
-import java.util.concurrent.Executors;
-import dev.dbos.transact.workflow.WorkflowHandle;
 import dev.dbos.transact.DBOS;
 import dev.dbos.transact.config.DBOSConfig;
 import dev.dbos.transact.txstep.JdbcStepFactory;
 import dev.dbos.transact.workflow.Workflow;
+import dev.dbos.transact.workflow.WorkflowHandle;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 
 /**
  * The order of {@link OrderSaga} as a workflow of DBOS Transact. Its three steps are method calls in one process, so
@@ -54,7 +54,8 @@ final class DbosOrders implements Contender {
     public void publish(Pace pace, Tally tally) throws Exception {
         var writers = new Writers(tally, Orders.UNDER_WAY);
         try (var pool = place.pool(Orders.CONNECTIONS, Schemas.DBOS);
-                var dbos = new DBOS(DBOSConfig.defaults("bench").withDataSource(pool).withDatabaseSchema(Schemas.DBOS));
+                var dbos = new DBOS(
+                        DBOSConfig.defaults("bench").withDataSource(pool).withDatabaseSchema(Schemas.DBOS));
                 var callers = Executors.newVirtualThreadPerTaskExecutor()) {
             var order = dbos.registerProxy(Order.class, new Steps(new JdbcStepFactory(dbos, pool), accounts));
             dbos.launch();
@@ -63,7 +64,8 @@ final class DbosOrders implements Contender {
                 statement.execute("truncate workflow_status, tx_step_outputs cascade");
             }
             writers.run(pace.seconds(), () -> {
-                var started = dbos.startWorkflow(() -> order.place(UUID.randomUUID().toString(), Orders.PRODUCT, 1));
+                var started =
+                        dbos.startWorkflow(() -> order.place(UUID.randomUUID().toString(), Orders.PRODUCT, 1));
                 callers.execute(() -> await(started, writers));
             });
         }

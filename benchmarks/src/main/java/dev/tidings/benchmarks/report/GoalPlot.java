@@ -13,8 +13,8 @@ public final class GoalPlot {
     private static final String TITLE = "Messages a second, as a ratio to the baseline: more is better";
 
     private static final int WIDTH = 900;
-    private static final int LEFT = 190;
-    private static final int AXIS = 450;
+    private static final int LEFT = 230;
+    private static final int AXIS = 430;
     private static final int FIGURES = LEFT + AXIS + 50;
     private static final int TOP = 96;
     private static final int BAR = 17;
