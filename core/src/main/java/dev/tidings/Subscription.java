@@ -129,11 +129,12 @@ public interface Subscription {
 
     /**
      * Handles several waiting messages in one transaction. For handlers whose only effect is in the database. Cannot
-     * be combined with {@link #atLeastOnce}, {@link #ordered()}, {@link #answerWithIntent} or {@link #circuitBreaker}.
+     * be combined with {@link #atLeastOnce}, {@link #answerWithIntent} or {@link #circuitBreaker}. With
+     * {@link #ordered()}, a batch has one message of each subject.
      *
-     * <p>If one message fails, only its changes roll back, and it is handled again alone. If the commit fails, all its
-     * messages are handled again, one by one. Settings that a handler changes with {@code set local} also apply to the
-     * next message.
+     * <p>If one message fails, the batch rolls back. The others are handled without it, and it is handled again alone.
+     * If the commit fails, all its messages are handled again, one by one. Settings that a handler changes with
+     * {@code set local} also apply to the next message.
      *
      * @param messages the largest number in one transaction: 1 to 50, default 1
      */

@@ -7,6 +7,7 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class BoundedCalls {
 
     /** Longer than for a single statement, because a timeout costs the application its transaction. */
-    private static final Duration QUICK = Duration.ofSeconds(20);
+    static final Duration QUICK = Duration.ofSeconds(20);
 
     private final Database database;
 
@@ -47,7 +48,8 @@ final class BoundedCalls {
         return proxy(port, (method, arguments) -> {
             if (arguments == null || !(arguments[0] instanceof Connection connection))
                 return invoke(adapter, method, arguments);
-            if (isRepeatable && connection.isWrapperFor(Lent.class)) connection.unwrap(Lent.class).isRepeatable = true;
+            var lent = isRepeatable ? LentConnection.of(connection) : null;
+            if (lent != null) lent.markRepeatable();
             return database.timeouts().within(method, timeout, connection, open -> invoke(adapter, method, arguments));
         });
     }
@@ -57,57 +59,27 @@ final class BoundedCalls {
         return proxy(
                 DataSource.class,
                 (method, arguments) -> method.getName().equals("getConnection") && arguments == null
-                        ? proxy(Connection.class, new Lent(database.connect()))
+                        ? LentConnection.around(database.connect(), database.timeouts())
                         : invoke(pool, method, arguments));
     }
 
-    /** The connection of one transaction. */
-    private final class Lent implements Calls {
-
-        private final Connection connection;
-        private boolean isRepeatable;
-
-        Lent(Connection connection) {
-            this.connection = connection;
-        }
-
-        @Override
-        public @Nullable Object answer(Method method, Object @Nullable [] arguments) throws SQLException {
-            boolean asksForThis = arguments != null && Lent.class.equals(arguments[0]);
-            return switch (method.getName()) {
-                case "commit" ->
-                    isRepeatable
-                            ? end(method, QUICK, method, null)
-                            : end(Lent.class, NetworkTimeouts.LONGEST, method, null);
-                case "rollback" -> end(method, QUICK, method, arguments);
-                case "isWrapperFor" -> asksForThis || Boolean.TRUE.equals(invoke(connection, method, arguments));
-                case "unwrap" -> asksForThis ? this : invoke(connection, method, arguments);
-                default -> invoke(connection, method, arguments);
-            };
-        }
-
-        private @Nullable Object end(Object kind, Duration timeout, Method method, Object @Nullable [] arguments)
-                throws SQLException {
-            return database.timeouts().within(kind, timeout, connection, open -> invoke(open, method, arguments));
-        }
-    }
-
-    private interface Calls {
+    interface Calls {
         @Nullable
         Object answer(Method method, Object @Nullable [] arguments) throws SQLException;
     }
 
     @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
-    private static <T> T proxy(Class<T> type, Calls calls) {
+    static <T> T proxy(Class<T> type, Calls calls, Class<?>... more) {
+        var types = Arrays.copyOf(more, more.length + 1);
+        types[more.length] = type;
         return type.cast(Proxy.newProxyInstance(
                 BoundedCalls.class.getClassLoader(),
-                new Class<?>[] {type},
+                types,
                 (self, method, arguments) ->
                         method.getName().equals("equals") ? self == arguments[0] : calls.answer(method, arguments)));
     }
 
-    private static @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments)
-            throws SQLException {
+    static @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments) throws SQLException {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {

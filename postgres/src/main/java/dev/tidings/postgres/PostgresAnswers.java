@@ -51,13 +51,22 @@ final class PostgresAnswers implements Answers {
 
     @Override
     public void keep(Connection transaction, String saga, String step, Entry entry) throws SQLException {
+        HeldWrites.Binding binding = (statement, before) -> {
+            statement.setString(before + 1, saga);
+            statement.setString(before + 2, step);
+            statement.setBoolean(before + 3, entry.begun());
+            bind(statement, before + 4, entry.done());
+            bind(statement, before + 6, entry.undone());
+            statement.setInt(before + 8, entry.round());
+            return before + 8;
+        };
+        var held = HeldWrites.of(transaction);
+        if (held != null) {
+            held.add(keep, binding, () -> "cannot store the answer to a saga");
+            return;
+        }
         try (var statement = transaction.prepareStatement(keep)) {
-            statement.setString(1, saga);
-            statement.setString(2, step);
-            statement.setBoolean(3, entry.begun());
-            bind(statement, 4, entry.done());
-            bind(statement, 6, entry.undone());
-            statement.setInt(8, entry.round());
+            var unused = binding.bind(statement, 0);
             statement.executeUpdate();
         }
     }

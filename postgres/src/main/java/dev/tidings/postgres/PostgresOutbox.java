@@ -41,26 +41,35 @@ final class PostgresOutbox implements Outbox {
     @Override
     public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
         checked.beforeDrawing(transaction);
+        var held = HeldWrites.of(transaction);
+        if (held != null) {
+            for (var message : messages)
+                held.add(
+                        insert,
+                        (statement, before) -> bind(statement, before, message),
+                        () -> "publish " + message + ": cannot be stored in the outbox");
+            return;
+        }
         try (var statement = transaction.prepareStatement(insert)) {
             if (messages.size() == 1) {
-                bind(statement, messages.getFirst());
+                bind(statement, 0, messages.getFirst());
                 statement.executeUpdate();
                 return;
             }
             for (var message : messages) {
-                bind(statement, message);
+                bind(statement, 0, message);
                 statement.addBatch();
             }
             statement.executeBatch();
         }
     }
 
-    private void bind(PreparedStatement statement, PendingMessage pending) throws SQLException {
+    private int bind(PreparedStatement statement, int before, PendingMessage pending) throws SQLException {
         var message = pending.message();
         var properties = message.properties();
         var id = Objects.requireNonNull(properties.messageId(), "messageId");
         int lane = Lane.of(pending.subject(), id);
-        int i = 0;
+        int i = before;
         statement.setShort(++i, (short) lane);
         statement.setString(++i, sequences[lane]);
         statement.setString(++i, pending.subject());
@@ -76,6 +85,7 @@ final class PostgresOutbox implements Outbox {
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACEPARENT));
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACESTATE));
         statement.setBytes(++i, message.body());
+        return i;
     }
 
     /** Truncates the time to microseconds, because driver and server would round it differently. */

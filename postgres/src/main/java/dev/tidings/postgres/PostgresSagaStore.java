@@ -30,8 +30,14 @@ final class PostgresSagaStore implements SagaStore {
 
     private static final String LOCK = "select * from {schema}.saga_lock(?, ?)";
 
+    private static final String LOCK_ALL = "select * from {schema}.saga_lock_free(?::text[]::uuid[])";
+
     private static final String CHANGE =
             "select {schema}.saga_change(?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?)";
+
+    private static final String CHANGE_OR_FAIL = """
+        select case when {schema}.saga_change(?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?) then true
+                    else {schema}.store_fail('a saga was changed by another transaction without its lock') end""";
 
     private static final String MAY_WAIT = "select {schema}.saga_may_wait(?, ?)";
 
@@ -71,7 +77,9 @@ final class PostgresSagaStore implements SagaStore {
     private final Database database;
     private final String begin;
     private final String lock;
+    private final String lockAll;
     private final String change;
+    private final String changeOrFail;
     private final String mayWait;
     private final String due;
     private final String putOff;
@@ -83,7 +91,9 @@ final class PostgresSagaStore implements SagaStore {
         this.database = database;
         this.begin = schema.in(BEGIN);
         this.lock = schema.in(LOCK);
+        this.lockAll = schema.in(LOCK_ALL);
         this.change = schema.in(CHANGE);
+        this.changeOrFail = schema.in(CHANGE_OR_FAIL);
         this.mayWait = schema.in(MAY_WAIT);
         this.due = schema.in(DUE);
         this.putOff = schema.in(PUT_OFF);
@@ -119,8 +129,8 @@ final class PostgresSagaStore implements SagaStore {
 
     private boolean change(Connection transaction, KeptSaga saga, @Nullable Entry entry, boolean heard)
             throws SQLException {
-        try (var statement = transaction.prepareStatement(change)) {
-            int i = 0;
+        HeldWrites.Binding binding = (statement, before) -> {
+            int i = before;
             statement.setObject(++i, saga.id());
             statement.setLong(++i, saga.revision());
             statement.setBoolean(++i, heard);
@@ -129,6 +139,15 @@ final class PostgresSagaStore implements SagaStore {
                     ++i,
                     entry == null || entry.from() == null ? null : entry.from().name());
             statement.setString(++i, entry == null ? null : entry.steps());
+            return i;
+        };
+        var held = HeldWrites.of(transaction);
+        if (held != null) {
+            held.add(changeOrFail, binding, () -> "cannot store saga " + saga.id());
+            return true;
+        }
+        try (var statement = transaction.prepareStatement(change)) {
+            var unused = binding.bind(statement, 0);
             return isTrue(statement);
         }
     }
@@ -173,13 +192,28 @@ final class PostgresSagaStore implements SagaStore {
             statement.setObject(1, id);
             statement.setBoolean(2, skipsLocked);
             try (var row = statement.executeQuery()) {
-                if (!row.next()) return null;
-                var asked = row.getString("request");
-                return new Locked(
-                        saga(row),
-                        asked == null ? null : new Asked(SagaRequest.valueOf(asked), row.getString("request_reason")));
+                return row.next() ? locked(row) : null;
             }
         }
+    }
+
+    @Override
+    public List<Locked> lockAllFree(Connection transaction, List<UUID> ids) throws SQLException {
+        try (var statement = transaction.prepareStatement(lockAll)) {
+            statement.setArray(1, SqlArrays.of(transaction, "text", ids, id -> id));
+            try (var rows = statement.executeQuery()) {
+                var all = new ArrayList<Locked>();
+                while (rows.next()) all.add(locked(rows));
+                return all;
+            }
+        }
+    }
+
+    private static Locked locked(ResultSet row) throws SQLException {
+        var asked = row.getString("request");
+        return new Locked(
+                saga(row),
+                asked == null ? null : new Asked(SagaRequest.valueOf(asked), row.getString("request_reason")));
     }
 
     static KeptSaga saga(ResultSet row) throws SQLException {

@@ -49,14 +49,14 @@ class InboxTest {
     void partitions_are_created_ahead_and_dropped_when_unused() throws Exception {
         var inbox = world.store().inbox();
         inbox.keep(Map.of(), WEEK);
-        assertThat(partitions()).isEqualTo(PostgresInbox.DAYS_AHEAD + 2); // yesterday and today
+        assertThat(partitions()).isEqualTo(InboxUpkeep.DAYS_AHEAD + 2); // yesterday and today
 
         world.execute("select {schema}.inbox_add_day(current_date - 30)");
         inbox.keep(Map.of("fast", Instant.now(), "slow", Instant.now().minus(40, ChronoUnit.DAYS)), WEEK);
-        assertThat(partitions()).isEqualTo(PostgresInbox.DAYS_AHEAD + 3); // the slow consumer may need it
+        assertThat(partitions()).isEqualTo(InboxUpkeep.DAYS_AHEAD + 3); // the slow consumer may need it
 
         inbox.keep(Map.of("slow", Instant.now()), WEEK);
-        assertThat(partitions()).isEqualTo(PostgresInbox.DAYS_AHEAD + 2);
+        assertThat(partitions()).isEqualTo(InboxUpkeep.DAYS_AHEAD + 2);
     }
 
     @Test
@@ -136,7 +136,7 @@ class InboxTest {
                         go.await();
                         world.effect(tx::connection, message.data().thing(), "any");
                     })));
-            await().until(() -> partitions() == PostgresInbox.DAYS_AHEAD + 2); // the partitions exist
+            await().until(() -> partitions() == InboxUpkeep.DAYS_AHEAD + 2); // the partitions exist
             world.execute("drop table {schema}.inbox_" + today());
             tidings.publisher().publish(new Moved("chair", 1));
             inHandler.await();
@@ -167,7 +167,7 @@ class InboxTest {
         inbox.keep(Map.of("any", Instant.parse("9999-01-01T00:00:00Z")), WEEK);
 
         assertThat(inbox.look(List.of(Inbox.Sought.of(today)))).containsExactly(DeduplicationResult.UNSEEN);
-        assertThat(partitions()).isEqualTo(PostgresInbox.DAYS_AHEAD + 2);
+        assertThat(partitions()).isEqualTo(InboxUpkeep.DAYS_AHEAD + 2);
     }
 
     @Test

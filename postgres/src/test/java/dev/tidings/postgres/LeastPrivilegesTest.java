@@ -113,7 +113,7 @@ class LeastPrivilegesTest implements StoreContract {
     void a_role_without_tables_can_maintain_the_inbox() throws Exception {
         var inbox = schema.store().inbox();
         inbox.keep(Map.of(), Duration.ofDays(7));
-        assertThat(days()).hasSize(PostgresInbox.DAYS_AHEAD + 2);
+        assertThat(days()).hasSize(InboxUpkeep.DAYS_AHEAD + 2);
         schema.execute("select {schema}.inbox_add_day('2001-01-01')");
 
         inbox.keep(Map.of("a.queue", Instant.now()), Duration.ofDays(1));

@@ -174,6 +174,7 @@ interface PlansContract {
                         "operations_forget",
                         "outbox_obstacle",
                         "saga_begin",
+                        "store_fail",
                         "store_version",
                         "try_lock_subject");
     }

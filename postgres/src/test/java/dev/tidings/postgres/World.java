@@ -13,6 +13,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -66,6 +67,15 @@ final class World implements BeforeEachCallback, AfterEachCallback {
 
     DataSource dataSource() {
         return pool;
+    }
+
+    /** Returns another pool, which is closed after the test. */
+    HikariDataSource pool(Consumer<HikariDataSource> settings) {
+        var other = SharedDatabase.pool();
+        other.setMinimumIdle(1);
+        settings.accept(other);
+        open.add(other);
+        return other;
     }
 
     String schema() {

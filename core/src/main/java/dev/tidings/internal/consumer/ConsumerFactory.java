@@ -16,6 +16,7 @@ import dev.tidings.internal.consumer.failure.RetryingSink;
 import dev.tidings.internal.consumer.failure.StoreFailureSink;
 import dev.tidings.internal.consumer.intake.BareMessages;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
+import dev.tidings.internal.consumer.intake.LookAhead;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.RawMessages;
@@ -70,9 +71,11 @@ final class ConsumerFactory {
         var calls = callsOf(queue, subscription.timeout());
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing());
         var report = new AttemptReport(queue, parts.listeners(), environment);
-        var batches = once == null || subscription.batch() == 1
+        var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);
+        var joint = subscription.jointHandler();
+        var batches = (once == null && joint == null) || subscription.batch() == 1
                 ? null
-                : new BatchRunner(queue, receiver, handlers, calls, parts.tracing(), report);
+                : new BatchRunner(queue, batching, joint, FailureClassifier::isOwnOutage);
 
         // failure
         var own = new OwnParts(parts.broker(), parts.inbox(), callsOf(queue, OwnParts.ANSWERS_WITHIN), environment);
@@ -92,11 +95,14 @@ final class ConsumerFactory {
                 failures,
                 returns,
                 postponement);
-        return new QueueConsumer(
+        var consumer = new QueueConsumer(
                 subscription,
                 parts.broker(),
                 new QueueConsumer.Parts(gates, reader, returns, processor, batches, broadcast),
                 environment);
+        if (once != null && batches == null && !subscription.isOrdered())
+            receiver.lookAhead(new LookAhead(queue, consumer::waiting, environment));
+        return consumer;
     }
 
     private HandlerCalls callsOf(String queue, @Nullable Duration timeout) {

@@ -6,6 +6,7 @@ import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.BareRules;
+import dev.tidings.internal.consumer.pipeline.JointHandler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ageBudget null for none
  * @param timeout null for none
  * @param retry null for the default
+ * @param joint null unless this is a queue of Tidings that has batches without the inbox
  */
 record ConsumerSettings(
         int concurrency,
@@ -27,59 +29,65 @@ record ConsumerSettings(
         @Nullable RetryPolicy retry,
         Ordering ordering,
         @Nullable CircuitBreaker breaker,
-        BareRules bare) {
+        BareRules bare,
+        @Nullable JointHandler joint) {
 
     static final ConsumerSettings DEFAULT = new ConsumerSettings(
-            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 1, null, Ordering.NONE, null, BareRules.NONE);
+            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 1, null, Ordering.NONE, null, BareRules.NONE, null);
 
     ConsumerSettings concurrency(int concurrency) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings perSecond(int perSecond) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings ageBudget(Duration ageBudget) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings timeout(Duration timeout) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings atLeastOnce() {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings batch(int batch) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings retry(RetryPolicy retry) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings ordering(Ordering ordering) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings breaker(CircuitBreaker breaker) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     ConsumerSettings bare(BareRules bare) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+    }
+
+    ConsumerSettings joint(int batch, JointHandler joint) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
     }
 
     RetryPolicy policy() {
@@ -102,7 +110,8 @@ record ConsumerSettings(
                 retry == null ? other.retry() : retry,
                 ordering.compareTo(other.ordering()) > 0 ? ordering : other.ordering(),
                 breaker == null ? other.breaker() : breaker,
-                bare.and(other.bare(), queue));
+                bare.and(other.bare(), queue),
+                null);
     }
 
     private static int lowerRate(int one, int other) {

@@ -81,6 +81,11 @@ final class QueueConsumer {
         return message == null ? null : message.subject();
     }
 
+    /** Returns the first deliveries that wait for a thread. */
+    List<InboundMessage> waiting(int atMost) {
+        return workers.peekFresh(atMost);
+    }
+
     ConsumerState state() {
         var breaker = subscription.circuitBreaker();
         var state = breaker == null ? null : breaker.state();
@@ -253,6 +258,8 @@ final class QueueConsumer {
                 && !isStopping())
             for (var handled : gates.isolation().amongOthers(() -> batches.run(messages)))
                 if (isSettled(handled)) left.remove(handled);
+        if (order != null)
+            for (var message : messages) if (!left.contains(message) && !isStopping()) order.ended(message);
         handleEach(left);
     }
 

@@ -17,6 +17,7 @@ import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.BareRules;
 import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.internal.consumer.pipeline.Handling;
+import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.PatternHandlings;
 import dev.tidings.spi.MessageTypes;
@@ -41,7 +42,7 @@ public final class QueueSubscription implements Subscription {
     /** An AMQP short string holds 255 bytes. {@code .dlq} and a few more are reserved. */
     private static final int LONGEST_QUEUE_NAME = 240;
 
-    /** Each message has a savepoint. From 64 on, savepoints cost PostgreSQL more than a batch saves. */
+    /** A larger batch saves little more, holds its locks longer, and repeats more after a failure. */
     private static final int LARGEST_BATCH = 50;
 
     private final String queue;
@@ -72,15 +73,12 @@ public final class QueueSubscription implements Subscription {
     }
 
     private void requireCompatible() {
-        if (settings.batch() > 1 && !settings.once())
+        if (settings.batch() > 1 && !settings.once() && settings.joint() == null)
             throw invalid("batched and atLeastOnce exclude each other, because a batch that is tried again needs the"
                     + " inbox. Remove one.");
         if (isOrdered() && !settings.once())
             throw invalid("ordered and atLeastOnce exclude each other, because a duplicate would be handled out of"
                     + " order. Remove one.");
-        if (isOrdered() && settings.batch() > 1)
-            throw invalid("ordered and batched exclude each other, because a batch takes messages of one subject"
-                    + " together. Remove one.");
         if (hasIntents() && settings.batch() > 1)
             throw invalid("answerWithIntent and batched exclude each other, because a batch commits only once. Remove"
                     + " one.");
@@ -182,6 +180,16 @@ public final class QueueSubscription implements Subscription {
     @Override
     public QueueSubscription batched(int messages) {
         return with(settings.batch(messages));
+    }
+
+    /** Lets the messages of a queue without the inbox share transactions. */
+    public QueueSubscription batched(int messages, JointHandler handler) {
+        return with(settings.joint(messages, handler));
+    }
+
+    @Nullable
+    JointHandler jointHandler() {
+        return settings.joint();
     }
 
     @Override

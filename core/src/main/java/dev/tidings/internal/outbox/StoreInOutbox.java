@@ -1,7 +1,10 @@
 package dev.tidings.internal.outbox;
 
+import static dev.tidings.internal.publish.LastWrites.failure;
+
 import dev.tidings.AlreadyScheduledException;
-import dev.tidings.StoreException;
+import dev.tidings.internal.publish.JoinedConnection;
+import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.Outbox;
@@ -37,7 +40,13 @@ final class StoreInOutbox implements PublishStrategy {
     @Override
     public void beforeCommit(List<PendingMessage> messages, Supplier<Connection> connection) {
         try {
-            outbox.add(connection.get(), messages);
+            var transaction = connection.get();
+            DatabaseOutage.Query<Boolean> add = () -> {
+                outbox.add(transaction, messages);
+                return true;
+            };
+            // In a joined transaction, the application goes on after the call, and expects its failure there.
+            var unused = connection instanceof JoinedConnection ? add.run() : LastWrites.held(transaction, add);
         } catch (SQLException e) {
             throw failure("publish " + messages.getFirst() + ": cannot be stored in the outbox", e);
         }
@@ -72,12 +81,6 @@ final class StoreInOutbox implements PublishStrategy {
         } catch (SQLException e) {
             throw failure("cannot cancel " + id, e);
         }
-    }
-
-    /** Blames the caller for a message that the database cannot hold. After any other failure, a retry may help. */
-    private static RuntimeException failure(String what, SQLException e) {
-        if (DatabaseOutage.isUnstorable(e)) return new IllegalArgumentException(what + ": " + e.getMessage(), e);
-        return DatabaseOutage.unavailableOr(e, () -> new StoreException(what, e));
     }
 
     @Override

@@ -89,11 +89,6 @@ final class TransactionalUnitOfWork implements UnitOfWork, UsedKeys.Holder {
         }
 
         @Override
-        public boolean goesBackToSavepoints() {
-            return transactions.goBackToSavepoints();
-        }
-
-        @Override
         public <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception {
             int before = held.size();
             try {

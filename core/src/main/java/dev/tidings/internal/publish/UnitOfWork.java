@@ -56,8 +56,5 @@ public interface UnitOfWork {
 
         /** Drops the messages of further parts while this is set. */
         void setMuted(boolean isMuted);
-
-        /** As {@link Transactions#goBackToSavepoints}. */
-        boolean goesBackToSavepoints();
     }
 }

@@ -50,6 +50,11 @@ final class WorkConnection implements Connection {
                             + " Nothing was committed. To roll back, throw an exception from the work.");
     }
 
+    /** Returns the connection of the transaction, without the guard. */
+    Connection inner() {
+        return open();
+    }
+
     private Connection open() {
         work.requireUnderWay();
         return connection;

@@ -38,6 +38,7 @@ public final class SagaEngine {
     private final SagaContexts contexts;
     private final SagaTimers timers;
     private final TimeOrderedIds ids;
+    private final boolean mayShare;
 
     /**
      * The parts that sagas use.
@@ -56,6 +57,7 @@ public final class SagaEngine {
 
     private SagaEngine(Collection<Saga<?>> definitions, Parts parts) {
         this.store = parts.store();
+        this.mayShare = !parts.unitOfWork().interception().surroundsHandlers();
         this.clock = new SagaClock(parts.environment());
         this.ids =
                 new TimeOrderedIds(parts.environment()::now, parts.environment().random());
@@ -81,7 +83,7 @@ public final class SagaEngine {
     /** Returns the subscriptions for start events and for replies. */
     public List<Subscription> subscriptions() {
         return sagas.values().stream()
-                .flatMap(versions -> versions.subscriptions().stream())
+                .flatMap(versions -> versions.subscriptions(mayShare).stream())
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import dev.tidings.UnavailableException;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.OtherVersionException;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEvent.Sent;
@@ -200,7 +201,11 @@ final class SagaProcess<S extends Record> {
         var before = instance(kept, tx);
         KeyedFormat.requireNoErasure(parts.format(), tx::connection); // the reply has waited for the lock and the state
         var cause = new Cause(event, what, messageId, parts.clock().now());
-        return advance(kept, before, cause, parts.store()::change, tx);
+        return advance(kept, before, cause, this::changeAtCommit, tx);
+    }
+
+    private boolean changeAtCommit(Connection transaction, KeptSaga saga, @Nullable Entry entry) throws SQLException {
+        return LastWrites.held(transaction, () -> parts.store().change(transaction, saga, entry));
     }
 
     /**

@@ -7,6 +7,8 @@ import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
+import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.KeptContext;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.publish.ReturnAddress;
@@ -19,8 +21,10 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.store.SagaStore;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -35,6 +39,12 @@ import org.slf4j.LoggerFactory;
 final class SagaVersions {
 
     private static final Logger log = LoggerFactory.getLogger(Saga.class);
+
+    /** Messages in one transaction. */
+    private static final int BATCH = 16;
+
+    /** Batches wait only for the database. More threads would make them smaller, and then wait for connections. */
+    private static final int BATCHES_AT_ONCE = 4;
 
     private final String name;
     private final SagaStore store;
@@ -72,22 +82,43 @@ final class SagaVersions {
         return process;
     }
 
-    /** Returns subscriptions without an inbox, because the state of a saga detects duplicates. */
-    List<Subscription> subscriptions() {
+    /**
+     * Returns subscriptions without an inbox, because the state of a saga detects duplicates.
+     *
+     * @param mayShare false if interceptors or a context surround each transaction
+     */
+    List<Subscription> subscriptions(boolean mayShare) {
         var all = new ArrayList<Subscription>();
-        all.add(starts(versions.lastEntry().getValue()));
-        for (var process : versions.values()) all.add(replies(process));
+        all.add(starts(versions.lastEntry().getValue(), mayShare));
+        for (var process : versions.values()) all.add(replies(process, mayShare));
         return all;
     }
 
-    private <S extends Record> Subscription starts(SagaProcess<S> newest) {
-        return starts(newest, newest.saga().start());
+    private <S extends Record> Subscription starts(SagaProcess<S> newest, boolean mayShare) {
+        return starts(newest, newest.saga().start(), mayShare);
     }
 
-    private <E, S extends Record> Subscription starts(SagaProcess<S> newest, SagaDefinition.Start<E, S> start) {
-        return Subscription.of(SagaQueues.starts(name))
-                .atLeastOnce()
-                .on(start.event(), (message, tx) -> begin(newest, start, message, tx));
+    private <E, S extends Record> Subscription starts(
+            SagaProcess<S> newest, SagaDefinition.Start<E, S> start, boolean mayShare) {
+        MessageHandler<E> begin = (message, tx) -> begin(newest, start, message, tx);
+        var subscription =
+                QueueSubscription.of(SagaQueues.starts(name)).atLeastOnce().on(start.event(), begin);
+        return mayShare
+                ? batched(subscription, newest, (messages, transaction) -> forEach(messages, begin))
+                : subscription;
+    }
+
+    @SuppressWarnings("unchecked") // the queue has only this handler
+    private static Map<Integer, MessageHandler<Object>> forEach(List<Message<?>> messages, MessageHandler<?> handler) {
+        var all = new HashMap<Integer, MessageHandler<Object>>();
+        for (int i = 0; i < messages.size(); i++) all.put(i, (MessageHandler<Object>) handler);
+        return all;
+    }
+
+    /** A local step is a handler of the application. It may be slow, or lock rows, so it keeps its own transaction. */
+    private static Subscription batched(QueueSubscription subscription, SagaProcess<?> process, JointHandler handler) {
+        if (process.saga().steps().leaves().anyMatch(Node.LocalStep.class::isInstance)) return subscription;
+        return subscription.concurrency(BATCHES_AT_ONCE).batched(BATCH, handler);
     }
 
     private <E, S extends Record> void begin(
@@ -102,12 +133,14 @@ final class SagaVersions {
         log.info("{} {} began with {}", newest.saga(), id, message);
     }
 
-    private Subscription replies(SagaProcess<?> process) {
+    private Subscription replies(SagaProcess<?> process, boolean mayShare) {
         Set<Class<?>> replies = new HashSet<>(Set.of(SagaTimeout.class, NothingToUndo.class));
         replies.addAll(process.replies());
-        var subscription = Subscription.of(SagaQueues.replies(process.saga())).atLeastOnce();
+        var subscription =
+                QueueSubscription.of(SagaQueues.replies(process.saga())).atLeastOnce();
         for (var reply : replies) subscription = subscription.on(reply, new Replies(process));
-        return subscription;
+        var batch = new ReplyBatch(store, (locked, reply, tx) -> replied(process, locked, reply, tx));
+        return mayShare ? batched(subscription, process, batch) : subscription;
     }
 
     /** Handles the replies to one version, each in the context of its saga. */
@@ -134,7 +167,12 @@ final class SagaVersions {
     private void replied(SagaProcess<?> process, Message<?> message, Transaction tx) throws Exception {
         var address = ReturnAddress.of(message);
         if (address == null) throw invalid("the reply does not name its saga");
-        var locked = store.lock(tx.connection(), id(address));
+        replied(process, store.lock(tx.connection(), id(address)), message, tx);
+    }
+
+    private void replied(SagaProcess<?> process, SagaStore.@Nullable Locked locked, Message<?> message, Transaction tx)
+            throws Exception {
+        var address = requireNonNull(ReturnAddress.of(message));
         if (locked == null || !process.isOf(locked.saga())) {
             log.info("reply ignored, {}; there is no saga {}", message, address.saga());
             return;

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -37,6 +38,21 @@ public interface SagaStore {
     /** Locks an instance as {@link #lock} does, but returns null at once if another transaction has it. */
     @Nullable
     Locked lockIfFree(Connection transaction, UUID id) throws SQLException;
+
+    /**
+     * Locks those of these instances that exist and that no other transaction has, as {@link #lockIfFree} does. By
+     * default it calls that for each.
+     *
+     * @param ids each only once
+     */
+    default List<Locked> lockAllFree(Connection transaction, List<UUID> ids) throws SQLException {
+        var all = new ArrayList<Locked>();
+        for (var id : ids) {
+            var locked = lockIfFree(transaction, id);
+            if (locked != null) all.add(locked);
+        }
+        return all;
+    }
 
     /**
      * Stores an instance that this transaction has {@linkplain #lock locked}. A pending request stays, and makes the

@@ -110,7 +110,7 @@ class SubscriptionTest {
 
         assertRefused("batched and atLeastOnce exclude each other", batched::atLeastOnce);
         assertRefused("ordered and atLeastOnce exclude each other", ordered::atLeastOnce);
-        assertRefused("ordered and batched exclude each other", () -> batched.ordered(Ordering.BLOCK));
+        assertThat(batched.ordered(Ordering.BLOCK).batch()).isEqualTo(2);
         assertRefused(
                 "circuitBreaker and batched exclude each other",
                 () -> batched.circuitBreaker(new StillBreaker(CircuitBreaker.State.OPEN)));

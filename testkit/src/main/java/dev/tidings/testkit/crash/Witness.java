@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
 import dev.tidings.deadletter.DeadLetter;
+import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.DeduplicationResult;
@@ -33,8 +34,8 @@ final class Witness implements Wiring, SimulatedStore.Commits {
     private final OtherServices others;
     private final Bypasses bypasses;
     private final Set<String> delivered = new HashSet<>();
-    private final Set<InboxKey> looked = new LinkedHashSet<>();
-    private final Map<InboxKey, Integer> effects = new HashMap<>();
+    private final Set<MessageIdentity> looked = new LinkedHashSet<>();
+    private final Map<MessageIdentity, Integer> effects = new HashMap<>();
     private final List<Message<?>> published = new ArrayList<>();
 
     Witness(NotingFormat format, OtherServices others, Bypasses bypasses) {
@@ -67,7 +68,7 @@ final class Witness implements Wiring, SimulatedStore.Commits {
         return Optional.empty();
     }
 
-    private String named(InboxKey key) {
+    private String named(MessageIdentity key) {
         return named(key.id()) + " in " + key.consumer();
     }
 
@@ -89,7 +90,7 @@ final class Witness implements Wiring, SimulatedStore.Commits {
 
     @Override
     public void handled(List<InboxKey> keys) {
-        for (var key : keys) effects.merge(key, 1, Integer::sum);
+        for (var key : keys) effects.merge(MessageIdentity.of(key), 1, Integer::sum);
     }
 
     /**
@@ -118,7 +119,7 @@ final class Witness implements Wiring, SimulatedStore.Commits {
         return new Inbox() {
             @Override
             public List<DeduplicationResult> look(List<Sought> messages) throws SQLException {
-                for (var each : messages) looked.add(each.key());
+                for (var each : messages) looked.add(MessageIdentity.of(each.key()));
                 return sound.look(messages);
             }
 

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.postgresql.PGConnection;
 
 /** Defects around the transaction that handles a message. */
 enum InboxBug implements SeededBug {
@@ -28,7 +29,8 @@ enum InboxBug implements SeededBug {
         @Override
         public DefectPatch planting() {
             return DefectPatch.store(store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> {
-                        right.call(arguments);
+                        // The driver's own connection holds no write back, so the inbox answers.
+                        right.call(((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
                         return true;
                     }))
                     .inbox(sightings(

@@ -101,6 +101,13 @@ final class FairQueue<T> {
         return List.copyOf(fresh);
     }
 
+    /** Returns the first fresh items without taking them. */
+    List<T> peekFresh(int atMost) {
+        var first = new ArrayList<T>();
+        for (var items = fresh.iterator(); first.size() < atMost && items.hasNext(); ) first.add(items.next());
+        return first;
+    }
+
     /** Takes all returned items. They need no {@link #ended}. */
     List<T> takeReturned() {
         var all = new ArrayList<T>();

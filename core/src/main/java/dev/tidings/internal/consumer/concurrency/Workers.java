@@ -89,6 +89,11 @@ public final class Workers<T> {
         return waiting.takeFresh(atMost);
     }
 
+    /** Returns the first waiting fresh items. Other threads may take them at any time. */
+    public List<T> peekFresh(int atMost) {
+        return waiting.peekFresh(atMost);
+    }
+
     /** Takes all waiting items that have come back for a retry. */
     public List<T> takeReturned() {
         return waiting.takeReturned();

@@ -8,6 +8,7 @@ import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.inbox.MessageIdentity;
+import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.DatabaseOutage;
@@ -54,6 +55,7 @@ public final class IdempotentReceiver {
     private final UnitOfWork unitOfWork;
     private final @Nullable Memory memory;
     private final @Nullable Unhandled unhandled;
+    private volatile @Nullable LookAhead ahead;
     private final Map<MessageIdentity, CountDownLatch> underWay = new ConcurrentHashMap<>();
 
     /** The inbox with its reader and its keeper, which all consumers share. */
@@ -82,6 +84,11 @@ public final class IdempotentReceiver {
         this.unhandled = unhandled;
     }
 
+    /** Lets queries also ask for waiting deliveries. Only for a queue whose messages all take turns, in any order. */
+    public void lookAhead(LookAhead ahead) {
+        this.ahead = ahead;
+    }
+
     /**
      * Waits until this instance handles no other copy of the message, and runs the work. A later copy then finds the
      * effect.
@@ -95,6 +102,8 @@ public final class IdempotentReceiver {
         try {
             return work.call();
         } finally {
+            var early = ahead;
+            if (early != null) early.turnEnded(key.id());
             underWay.remove(key);
             mine.countDown();
         }
@@ -105,14 +114,20 @@ public final class IdempotentReceiver {
         if (memory == null) return begin(inbound, message);
         var claim = inbound.claim();
         if (claim != null) return isHandled(claim, message, memory) ? skipDuplicate(inbound, message) : HANDLE;
-        var sought = new Inbox.Sought(InboxKey.of(queue, message), blocking ? message.subject() : null);
-        return switch (fromStore(() -> memory.looks().look(sought))) {
+        var sought = sought(message);
+        var early = ahead;
+        if (early != null && early.isUnseen(inbound, sought.key(), memory.looks())) return begin(inbound, message);
+        return switch (fromStore(() -> memory.looks().look(sought, early))) {
             case SEEN -> skipDuplicate(inbound, message);
             case WAITING -> skipStored(message);
             case FORGOTTEN -> tooOld(message);
             case BLOCKED -> waitsBehind(inbound, message) ? SKIP : begin(inbound, message);
             case UNSEEN -> begin(inbound, message);
         };
+    }
+
+    private Inbox.Sought sought(Message<?> message) {
+        return new Inbox.Sought(InboxKey.of(queue, message), blocking ? message.subject() : null);
     }
 
     /** Returns whether a copy of a stored message has taken effect. */
@@ -152,42 +167,41 @@ public final class IdempotentReceiver {
     /**
      * Notes in the handler's transaction that a message took effect.
      *
-     * @throws HandledMeanwhileException if another copy took effect since {@link #admit}; this transaction must roll back
+     * @throws HandledMeanwhileException if another copy took effect since {@link #admit}; this transaction must roll
+     *     back. The store may also report this later, by a {@link LastWrites.DuplicateException}
      */
     public void remember(Transaction tx, InboundMessage inbound, Message<?> message)
             throws SQLException, HandledMeanwhileException {
-        if (memory != null && !memory.inbox().add(tx.connection(), List.of(InboxKey.of(queue, message))))
-            throw new HandledMeanwhileException();
+        if (memory != null && !rememberAll(tx.connection(), List.of(message))) throw new HandledMeanwhileException();
         var claim = inbound.claim();
         if (claim != null && !requireNonNull(unhandled).returns().settle(tx.connection(), claim))
             throw new HandledMeanwhileException();
     }
 
-    /** Returns the messages that have not taken effect, each once. Needs a memory. */
+    /** Returns the messages that have not taken effect and wait for no other, each once. Without a memory, all. */
     public <T> List<T> unseen(List<T> items, Function<T, Message<?>> messageOf) throws InterruptedException {
-        if (items.isEmpty()) return items;
-        var keys = items.stream()
-                .map(item -> InboxKey.of(queue, messageOf.apply(item)))
-                .toList();
-        var inbox = requireNonNull(memory).inbox();
-        var results =
-                fromStore(() -> inbox.look(keys.stream().map(Inbox.Sought::of).toList()));
+        if (items.isEmpty() || memory == null) return items;
+        var sought = items.stream().map(item -> sought(messageOf.apply(item))).toList();
+        var inbox = memory.inbox();
+        var results = fromStore(() -> inbox.look(sought));
         var unseen = new ArrayList<T>();
         var known = new HashSet<MessageIdentity>();
         for (int i = 0; i < items.size(); i++)
-            if (results.get(i) == DeduplicationResult.UNSEEN && known.add(MessageIdentity.of(keys.get(i))))
-                unseen.add(items.get(i));
+            if (results.get(i) == DeduplicationResult.UNSEEN
+                    && known.add(MessageIdentity.of(sought.get(i).key()))) unseen.add(items.get(i));
         return unseen;
     }
 
     /**
-     * Notes in a transaction that several messages took effect. Needs a memory.
+     * Notes in a transaction that several messages took effect.
      *
-     * @return false if one took effect before; the transaction must roll back
+     * @return false if one took effect before; the transaction must roll back. The store may also report this later
      */
     public boolean rememberAll(Connection transaction, List<Message<?>> messages) throws SQLException {
+        if (memory == null) return true;
         var keys = messages.stream().map(each -> InboxKey.of(queue, each)).toList();
-        return requireNonNull(memory).inbox().add(transaction, keys);
+        var inbox = memory.inbox();
+        return LastWrites.held(transaction, () -> inbox.add(transaction, keys));
     }
 
     /** Reports a commit, so that the inbox knows how far this consumer has come. */

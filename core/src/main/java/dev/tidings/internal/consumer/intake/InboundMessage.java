@@ -25,6 +25,8 @@ public abstract sealed class InboundMessage {
     /** Null unless the message is bare. It is made once, because its id may be random. */
     private @Nullable IncomingMessage translated;
 
+    private volatile LookAhead.@Nullable Early early;
+
     private InboundMessage(MessageReader reader) {
         this.reader = reader;
     }
@@ -88,6 +90,15 @@ public abstract sealed class InboundMessage {
         var read = content;
         var message = read == null ? null : read.message();
         return new HeldMessage(incoming().properties().timestamp(), message == null ? null : message.time(), notBefore);
+    }
+
+    /** Returns the question that another thread has asked the inbox for this message. Any thread may call this. */
+    final LookAhead.@Nullable Early early() {
+        return early;
+    }
+
+    final void early(LookAhead.Early early) {
+        this.early = early;
     }
 
     final boolean isBare() {

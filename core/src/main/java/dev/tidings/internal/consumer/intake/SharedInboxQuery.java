@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
+import dev.tidings.spi.store.InboxKey;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -29,22 +31,50 @@ public final class SharedInboxQuery {
         this.inbox = inbox;
     }
 
-    private static final class Asked {
+    /** A question. */
+    static final class Asked {
         private final Inbox.Sought message;
-        private @Nullable DeduplicationResult sighting; // guarded by turn
+        private final @Nullable Followers followers;
+        private volatile @Nullable DeduplicationResult sighting;
         private @Nullable Exception failure; // guarded by turn
 
-        private Asked(Inbox.Sought message) {
+        Asked(Inbox.Sought message, @Nullable Followers followers) {
             this.message = message;
+            this.followers = followers;
         }
+
+        InboxKey key() {
+            return message.key();
+        }
+    }
+
+    /** Questions that will soon be asked. No thread waits for them yet. */
+    interface Followers {
+        /** Adds them to a query that begins now, until it has this size. */
+        void addTo(List<Asked> query, int most);
+    }
+
+    /** Waits for the query of a follower. Returns null if it has failed. */
+    @Nullable
+    DeduplicationResult answerOf(Asked follower) throws InterruptedException {
+        if (follower.sighting == null) {
+            turn.lockInterruptibly();
+            turn.unlock();
+        }
+        return follower.sighting;
+    }
+
+    DeduplicationResult look(Inbox.Sought message) throws SQLException, InterruptedException {
+        return look(message, null);
     }
 
     /**
      * Asks the inbox. All threads that share a query get its failure too, so that they do not wait for a dead database
      * one after another.
      */
-    DeduplicationResult look(Inbox.Sought message) throws SQLException, InterruptedException {
-        var mine = new Asked(message);
+    DeduplicationResult look(Inbox.Sought message, @Nullable Followers followers)
+            throws SQLException, InterruptedException {
+        var mine = new Asked(message, followers);
         waiting.add(mine);
         turn.lockInterruptibly();
         try {
@@ -67,6 +97,9 @@ public final class SharedInboxQuery {
         for (var asked = waiting.poll(); asked != null; asked = next.size() < MOST ? waiting.poll() : null)
             next.add(asked);
         if (next.isEmpty()) next.add(mine);
+        var followers = new LinkedHashSet<Followers>();
+        for (var asked : next) if (asked.followers != null) followers.add(asked.followers);
+        for (var each : followers) each.addTo(next, MOST);
         return next;
     }
 

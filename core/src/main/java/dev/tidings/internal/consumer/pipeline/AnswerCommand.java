@@ -9,6 +9,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.text.LogText;
@@ -107,7 +108,10 @@ final class AnswerCommand<C, R> implements MessageHandler<C> {
     }
 
     private void keep(ReturnAddress address, Entry entry, Transaction tx) throws Exception {
-        answers.keep(tx.connection(), address.saga(), address.step(), entry);
+        LastWrites.held(tx.connection(), () -> {
+            answers.keep(tx.connection(), address.saga(), address.step(), entry);
+            return entry;
+        });
     }
 
     private Answer kept(Record reply, Transaction tx) {

@@ -4,7 +4,6 @@ import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.Subscription;
-import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
@@ -22,16 +21,21 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles several messages in one transaction, each behind a savepoint. Messages that are unreadable, redelivered,
- * duplicates or failed are left to be handled alone. Thread-safe.
+ * Handles several messages in one transaction. If a handler fails, the batch splits at its message. Messages that are
+ * unreadable, redelivered, duplicates or failed are left to be handled alone. Thread-safe.
  */
 public final class BatchRunner {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    private static final int NONE = -1;
 
     private final String queue;
     private final IdempotentReceiver receiver;
@@ -39,21 +43,30 @@ public final class BatchRunner {
     private final HandlerCalls calls;
     private final MessageTracing tracing;
     private final AttemptReport report;
+    private final @Nullable JointHandler joint;
+    private final Predicate<Throwable> isOutage;
 
-    /** @param receiver with a memory */
-    public BatchRunner(
-            String queue,
+    /** The parts that a batch shares with single messages. */
+    public record Parts(
             IdempotentReceiver receiver,
             Handlers handlers,
             HandlerCalls calls,
             MessageTracing tracing,
-            AttemptReport report) {
+            AttemptReport report) {}
+
+    /**
+     * @param joint null for the application's handlers, whose receiver has a memory
+     * @param isOutage whether a failure would also hit the other messages
+     */
+    public BatchRunner(String queue, Parts parts, @Nullable JointHandler joint, Predicate<Throwable> isOutage) {
         this.queue = queue;
-        this.receiver = receiver;
-        this.handlers = handlers;
-        this.calls = calls;
-        this.tracing = tracing;
-        this.report = report;
+        this.receiver = parts.receiver();
+        this.handlers = parts.handlers();
+        this.calls = parts.calls();
+        this.tracing = parts.tracing();
+        this.report = parts.report();
+        this.joint = joint;
+        this.isOutage = isOutage;
     }
 
     private record Item(InboundMessage inbound, Content content, Message<?> message) {}
@@ -93,35 +106,41 @@ public final class BatchRunner {
                 .received(message, inbound.incoming().properties());
     }
 
+    /** Each handler runs at most twice here: the messages before a failed one get one more transaction. */
     @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not leave the others unsettled
     private List<InboundMessage> runTogether(List<InboundMessage> messages) {
         if (messages.size() < 2 || Thread.currentThread().isInterrupted()) return List.of();
+        var done = new ArrayList<InboundMessage>();
         try {
-            var unseen = receiver.unseen(plain(messages), Item::message);
-            if (unseen.size() < 2) return List.of();
-            long began = report.begin();
-            var handled = new HandledMessages(
-                    queue, unseen.stream().map(Item::message).toList(), 1, false);
-            var done = calls.run(
-                    unseen.getFirst().message(),
-                    call -> tracing.handle(
-                            handled, () -> call.unitOfWork().callAll(batch -> handle(unseen, batch, call))));
-            for (var item : done) receiver.committed(item.message());
-            report.handledTogether(done.stream().map(Item::message).toList(), began);
-            return done.stream().map(Item::inbound).toList();
+            var rest = receiver.unseen(plain(messages), Item::message);
+            while (rest.size() > 1) {
+                int failed = new Run(rest).commitTo(done);
+                if (failed == NONE) break;
+                var before = plain(inbound(rest.subList(0, failed)));
+                if (before.size() > 1 && new Run(before).commitTo(done) != NONE) break;
+                rest = rest.subList(failed + 1, rest.size());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return List.of();
         } catch (Throwable e) {
             log.info("batch failed, queue={} messages={}; retry one by one: {}", queue, messages.size(), LogText.of(e));
-            return List.of();
         }
+        return done;
     }
 
+    private static List<InboundMessage> inbound(List<Item> items) {
+        return items.stream().map(Item::inbound).toList();
+    }
+
+    private static List<Message<?>> messages(List<Item> items) {
+        return items.stream().<Message<?>>map(Item::message).toList();
+    }
+
+    /** A delivery that has gone must stay out, because it may be behind an earlier one that the broker has back. */
     private static List<Item> plain(List<InboundMessage> messages) {
         var plain = new ArrayList<Item>();
         for (var inbound : messages) {
-            if (inbound.claim() != null || inbound.redelivered()) continue;
+            if (inbound.claim() != null || inbound.redelivered() || !inbound.open() || inbound.isRecalled()) continue;
             var content = inbound.contentForAttempt();
             if (content.message() != null && content.failure() == null)
                 plain.add(new Item(inbound, content, content.message()));
@@ -129,54 +148,94 @@ public final class BatchRunner {
         return plain;
     }
 
-    private List<Item> handle(List<Item> items, UnitOfWork.Batch batch, HandlerCall call) throws Exception {
-        var done = new ArrayList<Item>();
-        for (var item : items) {
-            call.continueWith(item.message());
-            var savepoint = batch.goesBackToSavepoints() ? batch.connection().setSavepoint() : null;
+    /** One transaction. */
+    private final class Run {
+        private final List<Item> items;
+        private volatile int failed = NONE; // a handler with a timeout has a thread of its own
+
+        Run(List<Item> items) {
+            this.items = items;
+        }
+
+        /** Returns the index of the message whose handler has failed, or {@link #NONE} after the commit. */
+        int commitTo(List<InboundMessage> done) throws Exception {
+            long began = report.begin();
+            List<Item> handled;
             try {
-                new UsedKeys().during(() -> handle(item, batch));
-                done.add(item);
-            } catch (InterruptedException e) {
+                handled = calls.run(items.getFirst().message(), this::transact);
+            } catch (InterruptedException | HandlerTimeoutException e) {
                 throw e;
             } catch (Exception e) {
-                if (savepoint == null) throw e;
-                log.info("handler failed in a batch, {}; retry alone: {}", item.message(), LogText.of(e));
-                batch.connection().rollback(savepoint);
+                if (failed == NONE || isOutage.test(e)) throw e;
+                log.info(
+                        "handler failed in a batch, {}; retry alone: {}",
+                        items.get(failed).message(),
+                        LogText.of(e));
+                return failed;
             }
+            done.addAll(inbound(handled));
+            for (var item : handled) receiver.committed(item.message());
+            report.handledTogether(messages(handled), began);
+            return NONE;
         }
-        if (!done.isEmpty()
-                && !receiver.rememberAll(
-                        batch.connection(), done.stream().map(Item::message).toList()))
-            throw new HandledMeanwhileException();
-        return done;
+
+        private List<Item> transact(HandlerCall call) throws Exception {
+            Callable<List<Item>> transaction = () -> call.unitOfWork().callAll(batch -> handleAll(batch, call));
+            if (joint != null) return transaction.call();
+            return tracing.handle(new HandledMessages(queue, messages(items), 1, false), transaction);
+        }
+
+        private List<Item> handleAll(UnitOfWork.Batch batch, HandlerCall call) throws Exception {
+            var connection = batch.connection();
+            var prepared = joint == null ? null : joint.prepare(messages(items), connection);
+            var handled = new ArrayList<Item>();
+            for (int i = 0; i < items.size(); i++) {
+                var item = items.get(i);
+                var own = prepared == null ? null : prepared.get(i);
+                if (prepared != null && own == null) continue;
+                call.continueWith(item.message());
+                failed = i;
+                new UsedKeys().during(() -> own == null ? handle(item, null, batch) : inOwnSpan(item, own, batch));
+                failed = NONE;
+                handled.add(item);
+            }
+            if (!receiver.rememberAll(connection, messages(handled))) throw new HandledMeanwhileException();
+            return handled;
+        }
     }
 
-    private Message<?> handle(Item item, UnitOfWork.Batch batch) throws Exception {
+    /** The application has not asked for this batch, so each message stays in its own trace. */
+    private Message<?> inOwnSpan(Item item, MessageHandler<Object> own, UnitOfWork.Batch batch) throws Exception {
+        var handled = new HandledMessages(queue, List.of(item.message()), 1, false);
+        return tracing.handle(handled, () -> handle(item, own, batch));
+    }
+
+    /** @param own null for the handler of the subscription */
+    private Message<?> handle(Item item, @Nullable MessageHandler<Object> own, UnitOfWork.Batch batch)
+            throws Exception {
         var message = received(item.inbound().forHandler(item.content(), batch::connection), item.inbound());
+        var handler = own != null
+                ? own
+                : handlers.of(message)
+                        .handler() // a batched subscription has no breaker
+                        .by(BreakerGate.Permit.FREE, item.inbound().incoming().properties());
         var interception = calls.interception();
         return LogContext.inBatch(
                 message,
                 tracing,
                 () -> interception.surroundsHandlers()
-                        ? interception.around(message, preparation -> handle(message, item, preparation, batch))
-                        : handle(message, item, Interception.NOTHING, batch));
-    }
-
-    private Message<?> handle(Message<?> message, Item item, Preparation preparation, UnitOfWork.Batch batch)
-            throws Exception {
-        return batch.part(message.correlation(), part -> {
-            preparation.in(part);
-            return handle(message, item.inbound(), part);
-        });
+                        ? interception.around(message, preparation -> handle(message, handler, preparation, batch))
+                        : handle(message, handler, Interception.NOTHING, batch));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
-    private <T> Message<T> handle(Message<T> message, InboundMessage inbound, Transaction part) throws Exception {
-        var handler = (MessageHandler<T>) handlers.of(message)
-                .handler()
-                .by(BreakerGate.Permit.FREE, inbound.incoming().properties());
-        handler.on(message, part); // a batched subscription has no breaker
-        return message;
+    private static <T> Message<T> handle(
+            Message<T> message, MessageHandler<?> handler, Preparation preparation, UnitOfWork.Batch batch)
+            throws Exception {
+        return batch.part(message.correlation(), part -> {
+            preparation.in(part);
+            ((MessageHandler<T>) handler).on(message, part);
+            return message;
+        });
     }
 }

@@ -11,6 +11,7 @@ import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;
@@ -98,7 +99,7 @@ public final class HandlerRunner {
                 receiver.remember(tx, attempt.message(), message);
             };
             call(once, bound, attempt, content, call);
-        } catch (HandledMeanwhileException e) {
+        } catch (HandledMeanwhileException | LastWrites.DuplicateException e) {
             receiver.skipDuplicate(attempt.message(), message);
             return DUPLICATE;
         }

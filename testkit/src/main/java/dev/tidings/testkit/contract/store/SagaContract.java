@@ -369,6 +369,25 @@ interface SagaContract {
         assertThat(isFree(UUID.randomUUID())).isFalse();
     }
 
+    @Test
+    default void a_lock_of_several_sagas_skips_locked_and_missing_ones() throws Exception {
+        var taken = fresh("taken");
+        var free = fresh("free");
+        begun(taken);
+        begun(free);
+        try (var one = begin(fixture());
+                var other = begin(fixture())) {
+            store().lock(one, taken.id());
+
+            var locked = store().lockAllFree(other, List.of(taken.id(), UUID.randomUUID(), free.id()));
+
+            assertThat(locked).extracting(each -> each.saga().id()).containsExactly(free.id());
+            assertThat(isFree(free.id())).isFalse();
+            one.rollback();
+            other.rollback();
+        }
+    }
+
     private boolean isFree(UUID id) throws Exception {
         return transact(fixture(), connection -> store().lockIfFree(connection, id) != null);
     }

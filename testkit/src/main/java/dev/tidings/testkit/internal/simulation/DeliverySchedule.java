@@ -320,8 +320,8 @@ final class DeliverySchedule {
             if (plan.hasBreaker())
                 subscription = subscription.circuitBreaker(
                         wiring.breaker(new SimulatedBreaker(simulation, process + " " + queue)));
-            builder.subscribe(
-                    queue.equals(SchedulePlan.ORDERED) ? subscription.ordered() : subscription.batched(plan.batch()));
+            if (queue.equals(SchedulePlan.ORDERED)) subscription = subscription.ordered();
+            builder.subscribe(subscription.batched(plan.batch()));
         }
     }
 

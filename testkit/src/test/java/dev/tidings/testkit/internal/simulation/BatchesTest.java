@@ -10,10 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.Backoff;
 import dev.tidings.Limits;
 import dev.tidings.MessageHandler;
+import dev.tidings.Ordering;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Waiting messages share a transaction, and a problem with one message affects no other. */
@@ -46,7 +48,7 @@ class BatchesTest {
     }
 
     @Test
-    void a_failed_message_does_not_affect_its_batch() {
+    void a_batch_splits_at_a_failed_message() {
         handledBy((message, tx) -> {
             if (message.data().time() == 3) throw new IllegalStateException("the bell is broken");
         });
@@ -54,7 +56,7 @@ class BatchesTest {
         whileTheFirstIsHandled(() -> publish(4));
 
         assertThat(stage.opened()).extracting(Stage.DoorOpened::time).containsExactly(0, 1, 2, 4);
-        assertThat(stage.begun()).extracting(each -> each.bell().time()).containsExactly(0, 1, 2, 3, 4, 3);
+        assertThat(stage.begun()).extracting(each -> each.bell().time()).containsExactly(0, 1, 2, 3, 1, 2, 3, 4);
         assertThat(stage.deadLetters()).hasSize(1);
     }
 
@@ -137,6 +139,44 @@ class BatchesTest {
     }
 
     @Test
+    void an_ordered_batch_takes_one_message_of_each_subject() {
+        handledBy(Ordering.BLOCK, (message, tx) -> {});
+
+        whileTheFirstIsHandled(() -> {
+            for (int time = 1; time <= 3; time++)
+                stage.publish(new BellPressed("front", time), new BellPressed("back", time));
+        });
+
+        assertThat(timesOf("front")).containsExactly(1, 2, 3);
+        assertThat(timesOf("back")).containsExactly(1, 2, 3);
+        assertThat(transactions()).isEqualTo(4);
+    }
+
+    @Test
+    void an_ordered_batch_leaves_out_a_subject_behind_a_dead_letter() {
+        handledBy(Ordering.BLOCK, (message, tx) -> {
+            if (message.data().equals(new BellPressed("back", 1)))
+                throw new IllegalStateException("the bell is broken");
+        });
+
+        whileTheFirstIsHandled(() -> {
+            for (int time = 1; time <= 3; time++)
+                for (var door : List.of("front", "back", "side")) stage.publish(new BellPressed(door, time));
+        });
+
+        assertThat(timesOf("back")).isEmpty();
+        assertThat(timesOf("front")).containsExactly(1, 2, 3);
+        assertThat(timesOf("side")).containsExactly(1, 2, 3);
+    }
+
+    private List<Integer> timesOf(String door) {
+        return stage.opened().stream()
+                .filter(each -> each.door().equals(door))
+                .map(Stage.DoorOpened::time)
+                .toList();
+    }
+
+    @Test
     void a_batch_advances_the_inbox() {
         handledBy((message, tx) -> {});
         // Before the first handled message, the retention is measured from the start.
@@ -176,11 +216,16 @@ class BatchesTest {
 
     /** Starts an instance whose first message takes a second. */
     private Stage.Instance handledBy(MessageHandler<BellPressed> work) {
+        return handledBy(Ordering.NONE, work);
+    }
+
+    private Stage.Instance handledBy(Ordering ordering, MessageHandler<BellPressed> work) {
         return stage.start(
                 "one",
                 instance -> Subscription.of(Stage.QUEUE)
                         .concurrency(1)
                         .batched(4)
+                        .ordered(ordering)
                         .retry(Backoff.none())
                         .on(BellPressed.class, instance.opens((message, tx) -> {
                             if (message.data().equals(FIRST)) instance.waits(ofSeconds(1));

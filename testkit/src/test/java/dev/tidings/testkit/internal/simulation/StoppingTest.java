@@ -99,18 +99,18 @@ class StoppingTest {
                         .batched(4)
                         .on(BellPressed.class, instance.opens((message, tx) -> {
                             if (stage.begun().size() == 1) instance.waits(ofSeconds(1));
-                            else if (stage.begun().size() <= 3) throw new IllegalStateException("the bell is broken");
+                            else if (stage.begun().size() == 2) throw new IllegalStateException("the bell is broken");
                             else instance.waits(ofSeconds(200));
                         })),
                 builder -> builder.drainTimeout(ofHours(1)));
         stage.publish(NORTH, SOUTH, new BellPressed("west", 3));
-        stage.until(() -> stage.begun().size() == 4);
+        stage.until(() -> stage.begun().size() == 3);
 
         one.stopConsuming();
         quick("two", Backoff.none());
 
         stage.until(() -> stage.opened().size() == 3);
-        assertThat(stage.begun()).extracting(Begun::instance).containsExactly("one", "one", "one", "one", "two");
+        assertThat(stage.begun()).extracting(Begun::instance).containsExactly("one", "one", "one", "two", "two");
         assertThat(stage.begun()).last().extracting(Begun::bell).isEqualTo(new BellPressed("west", 3));
     }
 

@@ -1,0 +1,22 @@
+package dev.tidings.internal.consumer.pipeline;
+
+import dev.tidings.Message;
+import dev.tidings.MessageHandler;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A handler of Tidings whose messages may share a transaction without the inbox, because its own tables detect
+ * duplicates. It runs no code of the application that has an effect.
+ */
+public interface JointHandler {
+
+    /**
+     * Prepares the transaction of a batch.
+     *
+     * @return the handler for each message, by its index. Messages without one are handled alone afterwards
+     */
+    Map<Integer, MessageHandler<Object>> prepare(List<Message<?>> messages, Connection transaction) throws SQLException;
+}

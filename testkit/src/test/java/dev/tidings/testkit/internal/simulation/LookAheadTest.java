@@ -1,0 +1,69 @@
+package dev.tidings.testkit.internal.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.Backoff;
+import dev.tidings.PublishOptions;
+import dev.tidings.Subscription;
+import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One query of the inbox also asks for the deliveries that wait for a thread. */
+class LookAheadTest {
+
+    private static final int MANY = 200;
+
+    @Test
+    void a_full_queue_needs_few_queries() {
+        var stage = new Stage();
+        handling(stage, 8, ofMillis(10));
+        for (int time = 0; time < MANY; time++) {
+            stage.publish(new BellPressed("door", time));
+            stage.passes(Duration.ofNanos(10_000)); // an id holds its time only if no other has the same
+        }
+
+        stage.until(() -> stage.opened().size() == MANY);
+
+        assertThat(stage.called("Inbox.look")).size().isLessThanOrEqualTo(MANY / 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void the_handler_does_not_run_for_a_copy_that_was_asked_for_with_its_original(long seed) {
+        var stage = new Stage(seed);
+        handling(stage, 2, ofMillis(1));
+        for (int time = 0; time < 10; time++) {
+            var copied = PublishOptions.none().id("bell" + time).time(stage.time());
+            for (int copy = 0; copy < 3; copy++) stage.publish(new BellPressed("door", time), copied);
+        }
+
+        stage.until(() -> stage.broker().waiting(Stage.QUEUE) + stage.broker().unsettled(Stage.QUEUE) == 0);
+
+        assertThat(stage.begun()).hasSize(10);
+    }
+
+    @Test
+    void an_old_answer_is_asked_for_again() {
+        var stage = new Stage();
+        handling(stage, 1, ofSeconds(1));
+        for (int time = 0; time < 6; time++) stage.publish(new BellPressed("door", time));
+
+        stage.until(() -> stage.opened().size() == 6);
+
+        assertThat(stage.called("Inbox.look")).hasSize(6);
+    }
+
+    private static void handling(Stage stage, int concurrency, Duration each) {
+        stage.start(
+                "one",
+                instance -> Subscription.of(Stage.QUEUE)
+                        .concurrency(concurrency)
+                        .retry(Backoff.none())
+                        .on(BellPressed.class, instance.opens((message, tx) -> instance.waits(each))));
+    }
+}
