@@ -1,0 +1,80 @@
+package dev.tidings.postgres;
+
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.net.SocketFactory;
+
+/** Sockets for the driver that note each wait for an answer, with the name of the waiting thread. */
+public final class RoundTrips extends SocketFactory {
+
+    private static final Queue<String> THREADS = new ConcurrentLinkedQueue<>();
+
+    /** Forgets the round trips so far. */
+    static void clear() {
+        THREADS.clear();
+    }
+
+    /** Counts the round trips of the threads whose names begin like this. */
+    static long of(String thread) {
+        return THREADS.stream().filter(name -> name.startsWith(thread)).count();
+    }
+
+    @Override
+    public Socket createSocket() {
+        return new CountingSocket();
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) {
+        throw new UnsupportedOperationException("the driver connects by itself");
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+        return createSocket(host, port);
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) {
+        return createSocket(host.toString(), port);
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+        return createSocket(host, port);
+    }
+
+    private static final class CountingSocket extends Socket {
+        private volatile boolean hasAsked;
+
+        @Override
+        public OutputStream getOutputStream() throws IOException {
+            return new FilterOutputStream(super.getOutputStream()) {
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    hasAsked = true;
+                    out.write(bytes, offset, length);
+                }
+            };
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    if (hasAsked) THREADS.add(Thread.currentThread().getName());
+                    hasAsked = false;
+                    return in.read(bytes, offset, length);
+                }
+            };
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.tidings.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.MessageHandler;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.Transaction;
+import dev.tidings.eventstore.ExpectedVersion;
+import dev.tidings.eventstore.StreamId;
+import dev.tidings.postgres.Orders.Charge;
+import dev.tidings.postgres.Orders.Placed;
+import dev.tidings.postgres.Orders.ReserveGoods;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * The round trips to the database on each path, as docs/benchmarks.md lists them. Each count includes one statement of
+ * the application, unless the test says otherwise.
+ */
+class RoundTripsTest {
+
+    private static final String QUEUE = "moves.queue";
+    private static final int MANY = 50;
+
+    /** A new connection, or the pool's check of an idle one, adds round trips. So the fewest of several runs count. */
+    private static final int RUNS = 4;
+
+    @RegisterExtension
+    final World world = new World();
+
+    private final Semaphore mayHandle = new Semaphore(0);
+    private int number;
+
+    @Test
+    void a_transaction_sends_its_event_with_its_commit() throws Exception {
+        var tidings = start(application -> application.types(Moved.class));
+
+        assertThat(fewestHere(() -> tidings.inTransaction(tx -> {
+                    work(tx);
+                    tx.publish(next());
+                })))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void an_event_without_other_work_has_its_insert_and_its_commit() throws Exception {
+        var tidings = start(application -> application.types(Moved.class));
+
+        assertThat(fewestHere(() -> tidings.inTransaction(tx -> tx.publish(next()))))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void an_append_without_other_work_has_its_insert_and_its_commit() throws Exception {
+        var tidings = start(application -> application.types(Moved.class));
+        var chair = StreamId.of("thing", "chair");
+
+        assertThat(fewestHere(() -> tidings.inTransaction(
+                        tx -> tidings.events().append(tx, chair, ExpectedVersion.any(), List.of(next())))))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void a_lone_message_has_a_lookup_and_a_commit_even_if_its_handler_publishes() throws Exception {
+        var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> {
+            work(tx);
+            tx.publish(new Placed("order", 1, false));
+        });
+
+        assertThat(fewest(QUEUE, () -> handle(tidings, 1))).isEqualTo(3);
+    }
+
+    @Test
+    void a_batch_adds_a_lookup_and_a_commit_to_the_statements_of_its_handlers() throws Exception {
+        var tidings = subscribed(subscription -> subscription.concurrency(1).batched(MANY), (message, tx) -> work(tx));
+
+        assertThat(fewest(QUEUE, () -> handle(tidings, 1 + MANY))).isEqualTo(3 + MANY + 2);
+    }
+
+    @Test
+    void a_saga_needs_two_for_its_start_and_for_each_reply_and_a_participant_four() throws Exception {
+        var tidings = start(application -> application
+                .saga(Orders.saga(1))
+                .subscribe(Subscription.of("participant.queue")
+                        .answer(ReserveGoods.class, (message, tx) -> {
+                            work(tx);
+                            return new ReserveGoods.Reserved();
+                        })
+                        .answer(Charge.class, (message, tx) -> {
+                            work(tx);
+                            return new Charge.Charged("charge");
+                        })));
+        Step order = () -> {
+            var key = "order" + number++;
+            OrderServices.place(tidings, key, 1);
+            await().until(() ->
+                    world.count("select count(*) from {schema}.saga where status = 'COMPLETED' and key = '" + key + "'")
+                            == 1);
+        };
+
+        assertThat(fewest("saga.order", order)).isEqualTo(3 * 2);
+        assertThat(fewest("participant.queue", order)).isEqualTo(2 * 4);
+    }
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    private static long fewestHere(Step step) throws Exception {
+        return fewest(Thread.currentThread().getName(), step);
+    }
+
+    private static long fewest(String thread, Step step) throws Exception {
+        long fewest = Long.MAX_VALUE;
+        for (int run = 0; run < RUNS; run++) {
+            RoundTrips.clear();
+            step.run();
+            fewest = Math.min(fewest, RoundTrips.of(thread + (thread.equals(QUEUE) ? "-" : "")));
+        }
+        return fewest;
+    }
+
+    /** The first message holds the only thread until the others wait. */
+    private void handle(Tidings tidings, int messages) {
+        tidings.inTransaction(tx -> tx.publish(next()));
+        await().until(mayHandle::hasQueuedThreads);
+        tidings.inTransaction(tx -> {
+            for (int i = 1; i < messages; i++) tx.publish(next());
+        });
+        await().until(() -> world.outboxDepth() == 0);
+        mayHandle.release(messages);
+        await().until(() -> world.broker().waiting(QUEUE) + world.broker().unsettled(QUEUE) == 0);
+    }
+
+    private Tidings subscribed(UnaryOperator<Subscription> how, MessageHandler<Moved> handler) {
+        return start(application -> application
+                .types(Placed.class)
+                .subscribe(how.apply(Subscription.of(QUEUE).on(Moved.class, (message, tx) -> {
+                    mayHandle.acquire();
+                    handler.on(message, tx);
+                }))));
+    }
+
+    private Tidings start(UnaryOperator<Tidings.Builder> application) {
+        HikariDataSource pool =
+                world.pool(own -> own.addDataSourceProperty("socketFactory", RoundTrips.class.getName()));
+        return world.start(builder -> application.apply(builder.store(PostgresStore.of(pool, world.schema()))));
+    }
+
+    private Moved next() {
+        return new Moved("chair", number++);
+    }
+
+    private void work(Transaction tx) throws SQLException {
+        world.effect(tx::connection, "work", "any");
+    }
+}
