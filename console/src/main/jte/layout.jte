@@ -5,6 +5,8 @@
 @param String title
 @param Content content
 @template.document(view = view, title = title, content = @`
+<%-- A poll uses only the live part of the page. --%>
+@if(!view.isPoll())
 <header class="rail">
   <a class="skip" href="${view.here()}#main" data-skip>Skip to the content</a>
   <a class="brand" href="./"><img src="${view.asset("icon.svg")}" alt="" width="26" height="26">Tidings</a>
@@ -30,6 +32,7 @@
     @endif
   </div>
 </header>
+@endif
 <main id="main" tabindex="-1">
   <div id="staleness" class="staleness" role="status"></div>
   !{var notice = view.notice();}

@@ -27,7 +27,7 @@ public record ActivityPage(List<Job> jobs, AuditTrail.Page trail, boolean isFilt
         var after = after(call);
         boolean isFiltered = !filter.equals(Filter.ALL);
         boolean showsJobs = !isFiltered && after == null;
-        var answers = call.ask(service -> new OfService(
+        var answers = call.askShared(service -> new OfService(
                 showsJobs ? new Jobs(service).latest(ENDED_JOBS) : List.of(),
                 AuditTrail.rows(service, filter, after, ROWS)));
         var all = answers.values();

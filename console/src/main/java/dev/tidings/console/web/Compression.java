@@ -2,8 +2,10 @@ package dev.tidings.console.web;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /** gzip for the clients that accept it. */
@@ -26,11 +28,20 @@ final class Compression {
                 || headers.containsKey("Content-Encoding")
                 || headers.containsKey("Content-Disposition")) return response;
         var bytes = new ByteArrayOutputStream();
-        try (var gzip = new GZIPOutputStream(bytes)) {
+        try (var gzip = new QuickGzip(bytes)) {
             gzip.write(response.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return response.body(bytes.toByteArray()).header("Content-Encoding", "gzip");
+    }
+
+    /** Pages repeat their markup so much that the quickest level removes most of it. */
+    private static final class QuickGzip extends GZIPOutputStream {
+
+        QuickGzip(OutputStream out) throws IOException {
+            super(out, 8192);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
     }
 }

@@ -33,7 +33,7 @@ public final class View {
     }
 
     /** Returns whether an open page asks by itself. */
-    boolean isPoll() {
+    public boolean isPoll() {
         return request.header("HX-Request") != null;
     }
 

@@ -74,6 +74,33 @@ class FlowPagesTest {
     }
 
     @Test
+    void a_large_backlog_is_as_old_as_its_first_message(TestConsole console) {
+        Rows.of(console, ORDERS).retries("mails.queue", 1_200);
+        // It has just failed again, so each index has it last.
+        console.database().execute("""
+            update orders.unhandled set came_at = now() - interval '5 hours', due_at = now() + interval '1 day',
+                   last_failure = now()
+             where id = (select min(id) from orders.unhandled);
+            update orders.unhandled set last_failure = now() - interval '1 minute'
+             where id > (select min(id) from orders.unhandled)""");
+
+        assertThat(settled(console.viewer(), "flow")
+                        .select("tr[data-queue=mails.queue] td")
+                        .eachText())
+                .contains("1,200 oldest 5 h");
+    }
+
+    @Test
+    void new_dead_letters_show_beside_more_old_ones_than_are_counted(TestConsole console) {
+        Rows.of(console, ORDERS).deadLetters("mails.queue", "Boom", 10_001).deadLetters("new.queue", "Boom", 3);
+
+        assertThat(settled(console.viewer(), "flow")
+                        .select("tr[data-queue=new.queue] td")
+                        .eachText())
+                .contains("3+ oldest 17 min+");
+    }
+
+    @Test
     void a_late_queue_shows_the_age_that_its_instance_has_noted(TestConsole console) {
         Rows.of(console, ORDERS).consumes("mails.queue", "order.placed");
         console.database().execute("""

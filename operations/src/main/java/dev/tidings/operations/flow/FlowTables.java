@@ -32,33 +32,59 @@ public final class FlowTables {
         select array(select consumer from {schema}.inbox_consumer),
                (select count(*) from {schema}.outbox_relay where expires_at > clock_timestamp())""";
 
-    /** An age needs the rows themselves, a count only an index. So ages come from fewer rows. */
+    /**
+     * An age needs the rows themselves, a count only an index. So the age of this many rows or more is that of the one
+     * with the lowest id, which was stored first.
+     */
     private static final int AGED = 1_000;
 
-    /** The conditions repeat those of the partial indexes. Only the sum of the stuck sagas is used. */
-    private static final String BACKLOGS =
-            """
-        with aged as materialized (select * from {schema}.backlogs({aged}))
+    /** Beyond the bound, these oldest dead letters give the age. The newest fill the bound: the doctor reads them too. */
+    private static final int OLDEST_DEAD = 100;
+
+    /** The messages of the queue {@code a.name} in one state, in the order of their index. */
+    private static final String MESSAGES = """
+        select a.place, a.name, (extract(epoch from now() - case when c.rows < {aged}
+                   then (select min({since}) from (select time, came_at {rows} limit {aged}) r)
+                   else (select {since} from {schema}.unhandled where id = c.first) end) * 1000)::bigint, c.rows
+          from places a
+         cross join lateral (select count(*) as rows, min(id) as first from (select id {rows} limit {bound}) r) c
+         where a.place = '{place}'""".replace("{since}", "least(nullif(time, 'epoch'), came_at)");
+
+    /**
+     * The conditions repeat those of the partial indexes. The function names the places, and its ages of the outbox
+     * and of active sagas need only one row. Only the sum of the stuck sagas is used.
+     */
+    private static final String BACKLOGS = """
+        with places as materialized (select * from {schema}.backlogs(1)),
+        oldest as materialized (
+            select id, queue, last_failure from {schema}.unhandled where state = 'DEAD' order by id limit {oldest})
         select place, name, waited, case
-               when rows < {aged} then rows
                when place = 'OUTBOX' then (select count(*) from (select from {schema}.outbox
                     where given_up_at is null limit {bound}) r)
-               when place = 'RETRIES' then (select count(*) from (select from {schema}.unhandled
-                    where state = 'RETRY' and queue = a.name order by last_failure, id limit {bound}) r)
-               when place = 'BLOCKED' then (select count(*) from (select from {schema}.unhandled
-                    where state = 'BEHIND' and queue = a.name order by subject, id limit {bound}) r)
                else (select count(*) from (select from {schema}.saga s
                     where s.status in ('RUNNING', 'COMPENSATING', 'STUCK') and s.name = a.name
                     order by s.version, s.id limit {bound}) r) end
-          from aged a where place in ('OUTBOX', 'RETRIES', 'BLOCKED', 'ACTIVE_SAGAS')
+          from places a where place in ('OUTBOX', 'ACTIVE_SAGAS')
         union all
-        select 'STUCK_SAGAS', '', max(waited),
+        {retries}
+        union all
+        {blocked}
+        union all
+        select 'STUCK_SAGAS', '', (extract(epoch from now() - min(changed_at)) * 1000)::bigint,
                (select count(*) from (select from {schema}.saga where status = 'STUCK' limit {bound}) r)
-          from aged where place = 'STUCK_SAGAS' having count(*) > 0
+          from (select changed_at from {schema}.saga where status = 'STUCK' limit {aged}) r having count(*) > 0
         union all
         select 'DEAD_LETTERS', queue, (extract(epoch from now() - min(last_failure)) * 1000)::bigint, count(*)
-          from (select queue, last_failure from {schema}.unhandled where state = 'DEAD' order by id limit {bound}) r
-         group by queue""".replace("{aged}", String.valueOf(AGED)).replace("{bound}", String.valueOf(Backlog.BOUND));
+          from (select queue, last_failure from oldest
+                union all
+                (select queue, last_failure from {schema}.unhandled
+                  where state = 'DEAD' and id > (select max(id) from oldest)
+                  order by id desc limit {bound} - {oldest})) r
+         group by queue""".replace("{retries}", messages(Place.RETRIES, "RETRY", "last_failure"))
+            .replace("{blocked}", messages(Place.BLOCKED, "BEHIND", "subject"))
+            .replace("{oldest}", String.valueOf(OLDEST_DEAD))
+            .replace("{aged}", String.valueOf(AGED))
+            .replace("{bound}", String.valueOf(Backlog.BOUND));
 
     /** Leaves the contracts out, because they are large. */
     private static final String ANNOUNCED =
@@ -89,6 +115,12 @@ public final class FlowTables {
         pauses = service.store().pauses().list().stream().collect(toMap(Pause::queue, pause -> pause));
         counted = ByIndex.read(service, reading -> reading.query(BACKLOGS, Counted::of));
         announced = service.query(ANNOUNCED, Announced::of).stream().collect(groupingBy(Announced::queue));
+    }
+
+    private static String messages(Place place, String state, String order) {
+        var rows =
+                "from {schema}.unhandled where state = '" + state + "' and queue = a.name order by " + order + ", id";
+        return MESSAGES.replace("{rows}", rows).replace("{place}", place.name());
     }
 
     public static ServiceFlow read(Service service) throws SQLException {
