@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.PossibleAuthenticationFailureException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +41,28 @@ class EmbeddedBrokerTest {
                     .extracting(body -> new String(body, UTF_8))
                     .containsExactly("before", "after");
         }
+    }
+
+    /** HikariCP sets this timeout for the whole JVM. Derby's own driver would apply it to each login of the broker. */
+    @Test
+    void the_login_timeout_of_the_application_does_not_reach_the_store() throws Exception {
+        int before = DriverManager.getLoginTimeout();
+        var logins = new StringWriter();
+        DriverManager.setLoginTimeout(1);
+        DriverManager.setLogWriter(new PrintWriter(logins));
+        try (var broker = broker();
+                var client = QueueClient.connected(broker.uri())) {
+            client.declare();
+            client.publish("stored".getBytes(UTF_8));
+
+            assertThat(logins.toString().lines().filter(line -> line.startsWith("getConnection returning")))
+                    .isNotEmpty()
+                    .allMatch(line -> line.contains(DerbyLogins.class.getName()));
+        } finally {
+            DriverManager.setLogWriter(null);
+            DriverManager.setLoginTimeout(before);
+        }
+        assertThat(DriverManager.drivers()).noneMatch(DerbyLogins.class::isInstance);
     }
 
     /** Services may publish until they stop. Qpid's own shutdown hook would close the broker before. */
