@@ -13,6 +13,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.io.FileUtils;
@@ -22,6 +23,7 @@ import org.tukaani.xz.XZInputStream;
 final class PostgresBinaries {
 
     private static final int OWNER_MAY_EXECUTE = 0100;
+    private static final int LONGEST_XZ_SECONDS = 120;
 
     private PostgresBinaries() {}
 
@@ -72,10 +74,38 @@ final class PostgresBinaries {
     }
 
     private static void unpack(Path root) throws IOException {
-        try (var tar = new TarArchiveInputStream(new XZInputStream(packed()))) {
+        var archive = root.resolve("programs.tar");
+        var content = expandsWithXz(archive) ? Files.newInputStream(archive) : new XZInputStream(packed());
+        try (var tar = new TarArchiveInputStream(new BufferedInputStream(content, 1 << 16))) {
             for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 place(entry, tar, root);
             }
+        }
+        Files.deleteIfExists(archive);
+    }
+
+    /** The program {@code xz} needs half the time of a JVM that has just started. Many systems lack it. */
+    private static boolean expandsWithXz(Path archive) throws IOException {
+        var input = archive.resolveSibling("programs.txz");
+        try (var packed = packed()) {
+            Files.copy(packed, input);
+            var xz = new ProcessBuilder("xz", "--decompress", "--stdout")
+                    .redirectInput(input.toFile())
+                    .redirectOutput(archive.toFile())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try {
+                return xz.waitFor(LONGEST_XZ_SECONDS, TimeUnit.SECONDS) && xz.exitValue() == 0;
+            } finally {
+                xz.destroyForcibly();
+            }
+        } catch (IOException noXz) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while unpacking PostgreSQL", e);
+        } finally {
+            Files.deleteIfExists(input);
         }
     }
 

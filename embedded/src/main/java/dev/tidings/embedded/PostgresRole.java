@@ -10,6 +10,8 @@ record PostgresRole(String name, String password, String database) {
     /** Returns one statement for each line, as the single-user mode requires. */
     List<String> creation() {
         return List.of(
+                // Each login would compute 4,096 hashes, which protect only a secret password.
+                "set scram_iterations = 1;",
                 "create role %s login createdb password '%s';".formatted(name, password),
                 // A schema with the name of the role would otherwise become the default schema.
                 "alter role %s set search_path to public;".formatted(name),
