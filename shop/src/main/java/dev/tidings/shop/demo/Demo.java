@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Broker, database, mail sink and services in one process.
  *
- * <p>Thread-safe: {@link #close} during {@link #start} waits for the part that is starting, then stops all parts. A
+ * <p>Thread-safe: {@link #close} during {@link #start} waits for the parts that are starting, then stops all parts. A
  * closed demo cannot start again.
  */
 public final class Demo implements AutoCloseable {
@@ -67,38 +67,43 @@ public final class Demo implements AutoCloseable {
 
     /** Starts each part after the parts that it needs. */
     private void startParts(Consumer<String> progress) {
-        var realDatabase = settings.database();
-        if (realDatabase != null) {
-            database = realDatabase;
-        } else {
-            var started = begin(Part.DATABASE, progress, this::embeddedDatabase);
-            database = new DatabaseAccess(started.jdbcUrl(), started.user(), started.password());
-        }
-        var realBroker = settings.broker();
-        if (realBroker != null) {
-            broker = realBroker;
-        } else {
-            broker = begin(
-                            Part.BROKER,
-                            progress,
-                            () -> EmbeddedBroker.at(settings.brokerDirectory())
-                                    .port(portOf(Part.BROKER))
-                                    .start())
-                    .uri();
-        }
-        begin(Part.SMTP, progress, () -> Mailbox.start(portOf(Part.SMTP)));
-        begin(Part.GATEWAY, progress, () -> PaymentGateway.start(portOf(Part.GATEWAY)));
-        begin(Part.EMAILS, progress, () -> start(EmailService.SERVICE, Part.EMAILS, mailSettings()));
-        var gateway = Map.of("payment.gateway", http(Part.GATEWAY, "").toString());
-        begin(Part.PAYMENTS, progress, () -> start(PaymentService.SERVICE, Part.PAYMENTS, gateway));
-        begin(Part.INVENTORY, progress, () -> start(InventoryService.SERVICE, Part.INVENTORY, Map.of()));
-        begin(Part.ORDERS, progress, () -> start(OrderService.SERVICE, Part.ORDERS, Map.of()));
-        begin(Part.USERS, progress, () -> start(UserService.SERVICE, Part.USERS, Map.of()));
+        startServers(progress);
+        startServices(progress);
         var printer = linkPrinter;
         if (printer != null)
             begin(Part.CONSOLE, progress, () -> DemoConsole.start(portOf(Part.CONSOLE), database, broker, printer));
         var observer = this.observer;
         if (observer != null) begin(Part.PROMETHEUS, progress, () -> observe(observer));
+    }
+
+    private synchronized void startServers(Consumer<String> progress) {
+        requireOpen();
+        var servers = new SideBySide(progress);
+        var realDatabase = settings.database();
+        if (realDatabase == null) servers.begin(Part.DATABASE, former -> embeddedDatabase());
+        var realBroker = settings.broker();
+        if (realBroker == null) servers.begin(Part.BROKER, former -> embeddedBroker());
+        servers.begin(Part.SMTP, former -> Mailbox.start(portOf(Part.SMTP)));
+        servers.begin(Part.GATEWAY, former -> PaymentGateway.start(portOf(Part.GATEWAY)));
+        servers.finish(this::keep);
+        database = realDatabase == null ? accessTo(running(EmbeddedDatabase.class)) : realDatabase;
+        broker = realBroker == null ? running(EmbeddedBroker.class).uri() : realBroker;
+    }
+
+    /**
+     * The services create their beans at the same time, but open one after the other. So the queues of the subscribers
+     * exist before a customer can cause an event.
+     */
+    private synchronized void startServices(Consumer<String> progress) {
+        requireOpen();
+        var services = new SideBySide(progress);
+        var gateway = Map.of("payment.gateway", http(Part.GATEWAY, "").toString());
+        begin(services, EmailService.SERVICE, Part.EMAILS, mailSettings());
+        begin(services, PaymentService.SERVICE, Part.PAYMENTS, gateway);
+        begin(services, InventoryService.SERVICE, Part.INVENTORY, Map.of());
+        begin(services, OrderService.SERVICE, Part.ORDERS, Map.of());
+        begin(services, UserService.SERVICE, Part.USERS, Map.of());
+        services.finish(this::keep);
     }
 
     /**
@@ -265,7 +270,17 @@ public final class Demo implements AutoCloseable {
                 .start();
     }
 
-    private ShopService.Running start(ShopService service, Part part, Map<String, String> more) {
+    private static DatabaseAccess accessTo(EmbeddedDatabase database) {
+        return new DatabaseAccess(database.jdbcUrl(), database.user(), database.password());
+    }
+
+    private EmbeddedBroker embeddedBroker() {
+        return EmbeddedBroker.at(settings.brokerDirectory())
+                .port(portOf(Part.BROKER))
+                .start();
+    }
+
+    private void begin(SideBySide services, ShopService service, Part part, Map<String, String> more) {
         var properties = new TreeMap<>(more);
         properties.put("server.port", String.valueOf(portOf(part)));
         properties.put("server.address", "127.0.0.1");
@@ -274,7 +289,7 @@ public final class Demo implements AutoCloseable {
         properties.put("tidings.database.user", database.user());
         properties.put("tidings.database.password", database.password());
         properties.put("logging.register-shutdown-hook", "false"); // keeps logging until the demo has stopped
-        return service.start(properties);
+        services.begin(part, awaitFormer -> service.start(properties, awaitFormer));
     }
 
     private Map<String, String> mailSettings() {
