@@ -76,6 +76,17 @@ class LauncherScriptTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"demo", "console"})
+    void the_users_options_come_after_those_that_save_cpu(String verb) throws Exception {
+        useJavaThatPrintsItsArguments();
+        checkout.environment.put("TIDINGS_JAVA_OPTIONS", "-XX:+UseG1GC -XX:TieredStopAtLevel=4");
+
+        assertThat(checkout.run(0, verb).lines())
+                .containsSubsequence("-XX:TieredStopAtLevel=1", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=4")
+                .doesNotContain("-XX:+UseSerialGC");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"demo", "run", "simulate", "bench", "torture"})
     void a_program_gives_its_help_without_servers(String verb) throws Exception {
         useJavaThatPrintsItsArguments();

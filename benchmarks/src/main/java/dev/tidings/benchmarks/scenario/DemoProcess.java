@@ -1,5 +1,7 @@
 package dev.tidings.benchmarks.scenario;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tidings.benchmarks.contender.BenchException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,23 +45,30 @@ final class DemoProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    static DemoProcess start(String classPath) throws IOException {
+    /** Lets the launcher of a checkout build the demo if it must, so that no start includes a build. */
+    static void build(Path checkout) throws IOException, InterruptedException {
+        var launcher = launcher(checkout, "--version").redirectErrorStream(true).start();
+        var output = new String(launcher.getInputStream().readAllBytes(), UTF_8);
+        if (launcher.waitFor() != 0)
+            throw new BenchException("The demo of " + checkout + " cannot start. Its output:\n" + output);
+    }
+
+    /** Runs {@code ./tidings demo} of a checkout on an empty directory. */
+    static DemoProcess start(Path checkout) throws IOException {
         var directory = Files.createTempDirectory("tidings-bench-");
-        var builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx1g",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        classPath,
-                        "dev.tidings.shop.Launcher",
-                        "demo",
-                        "--fresh",
-                        "--console-port=0")
-                .directory(directory.toFile())
+        var builder = launcher(checkout, "--directory=" + directory.resolve("demo"))
                 .redirectError(directory.resolve(ERRORS).toFile());
-        // Otherwise the demo would use the caller's broker or database.
-        builder.environment().keySet().removeIf(name -> name.startsWith("TIDINGS_"));
+        // Release 9e1fd961 has no console.
+        if (Files.isDirectory(checkout.resolve("console"))) builder.command().add("--console-port=0");
         return new DemoProcess(builder.start(), directory);
+    }
+
+    private static ProcessBuilder launcher(Path checkout, String option) {
+        var builder = new ProcessBuilder(checkout.resolve("tidings").toString(), "demo", option);
+        // Otherwise the demo would use the caller's broker, database or JVM options.
+        builder.environment().keySet().removeIf(name -> name.startsWith("TIDINGS_"));
+        builder.environment().put("TIDINGS_JAVA_HOME", System.getProperty("java.home"));
+        return builder;
     }
 
     /** Registers a user as soon as possible, and returns when the welcome mail is sent. */

@@ -4,7 +4,9 @@ import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,24 +28,46 @@ public final class Startup implements Scenario {
 
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws IOException, InterruptedException {
-        var classPath = System.getProperty("tidings.shop.classpath", "");
-        if (classPath.isEmpty())
-            throw new BenchException("The system property tidings.shop.classpath is not set; ./tidings bench sets it.");
+        var checkout = System.getProperty("tidings.checkout", "");
+        if (checkout.isEmpty())
+            throw new BenchException("The system property tidings.checkout is not set; ./tidings bench sets it.");
+        var demos = new ArrayList<Demo>();
+        if (!plan.previous().isEmpty()) demos.add(new Demo(BenchPlan.PREVIOUS, checkoutOf(plan.previous())));
+        demos.add(new Demo("demo", Path.of(checkout)));
+        for (var demo : demos) DemoProcess.build(demo.checkout());
         int rounds = Math.min(MOST_ROUNDS, plan.rounds());
-        var measurements = new ArrayList<Measurement>();
         for (int round = 1; round <= rounds; round++) {
             ProgressLine.round(this, round, rounds);
-            measurements.add(measure(classPath));
+            for (var demo : round % 2 == 0 ? demos.reversed() : demos)
+                demo.starts().add(measure(demo.checkout()));
         }
-        return List.of(ScenarioResult.alone(
-                name(),
-                "from the start of the demo's process, with no state and nothing unpacked, to its first mail",
-                List.of(new Series("demo", "embedded broker and database, two services", measurements))));
+        var series = demos.stream()
+                .map(demo -> new Series(demo.name(), "embedded broker and database, five services", demo.starts()))
+                .toList();
+        var explanation = "from ./tidings demo, built but with no state and nothing unpacked, to its first mail";
+        return List.of(
+                plan.previous().isEmpty()
+                        ? ScenarioResult.alone(name(), explanation, series)
+                        : ScenarioResult.ofTimes(name(), explanation, BenchPlan.PREVIOUS, series));
     }
 
-    private static Measurement measure(String classPath) throws IOException, InterruptedException {
+    private record Demo(String name, Path checkout, List<Measurement> starts) {
+
+        Demo(String name, Path checkout) {
+            this(name, checkout, new ArrayList<>());
+        }
+    }
+
+    /** The class path of a release begins with a jar in {@code core/target}. */
+    private static Path checkoutOf(String classPath) {
+        return Path.of(classPath.substring(0, classPath.indexOf(File.pathSeparator)))
+                .resolve("../../..")
+                .normalize();
+    }
+
+    private static Measurement measure(Path checkout) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        try (var demo = DemoProcess.start(classPath)) {
+        try (var demo = DemoProcess.start(checkout)) {
             demo.firstMail();
             return oneMessage(System.nanoTime() - began);
         }
