@@ -89,10 +89,10 @@ final class PostgresSignal implements OutboxSignal {
     private Duration sendWanted() throws SQLException, InterruptedException {
         wanted.acquire();
         wanted.drainPermits();
-        database.transact(connection -> {
+        database.call(connection -> {
             try (var statement = connection.createStatement()) {
-                // A notification may be lost, so the commit does not wait for the disk.
-                return statement.execute("set local synchronous_commit = off; notify " + channel);
+                // A notification may be lost, so the commit does not wait for the disk. Both statements share it.
+                return statement.execute("select set_config('synchronous_commit', 'off', true); notify " + channel);
             }
         });
         return APART;
