@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class PostgresOutboxRecords implements OutboxRecords {
 
     private static final String CLAIM =
-            "select *, {server} as server from {schema}.outbox_claim(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+            "select *, {server} as server from {schema}.outbox_claim_new(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     private static final String REMOVE =
             "select {schema}.outbox_remove(?, ?, ?, ?) where {server} = coalesce(?, {server})";
@@ -42,6 +44,14 @@ final class PostgresOutboxRecords implements OutboxRecords {
 
     private static final String FREE_STRANDED = "select * from {schema}.outbox_free_stranded(?, ?, ?, ?, ?)";
 
+    /** Stores nothing on another server than that of the owner's claims, because it may draw their ids again. */
+    private static final String STORE_FLOORS =
+            "select {schema}.outbox_store_floors(?, server, ?, ?, ?) from {server} s(server) where server = ?";
+
+    private static final String TAKE_FLOORS = """
+        select server, f.lane, f.epoch, f.id
+          from {server} s(server) left join {schema}.outbox_take_floors(?, server, ?) f on true""";
+
     /** Each place costs one look-up in an index. */
     private static final int PLACES_AT_A_LOOK = 100;
 
@@ -52,6 +62,9 @@ final class PostgresOutboxRecords implements OutboxRecords {
     private final String hold;
     private final String freeStranded;
     private final String expel;
+    private final String storeFloors;
+    private final String takeFloors;
+    private final OutboxWriters writers;
     private final KnownServers<String> servers = new KnownServers<>(); // by owner
 
     PostgresOutboxRecords(Database database, Schema schema, Sequences sequences) {
@@ -62,53 +75,61 @@ final class PostgresOutboxRecords implements OutboxRecords {
         this.hold = schema.in(KnownServers.in(HOLD));
         this.freeStranded = schema.in(FREE_STRANDED);
         this.expel = schema.in(EXPEL);
+        this.storeFloors = schema.in(KnownServers.in(STORE_FLOORS));
+        this.takeFloors = schema.in(KnownServers.in(TAKE_FLOORS));
+        this.writers = new OutboxWriters(schema);
     }
 
     @Override
     public Claim claim(String owner, List<Position> positions, Limit limit) throws SQLException {
         return database.call(connection -> {
+            long oldestWriter = writers.oldestBefore(connection, positions);
             try (var statement = connection.prepareStatement(claim)) {
                 int i = 0;
                 statement.setString(++i, owner);
-                statement.setArray(++i, SqlArrays.of(connection, "int2", positions, Position::lane));
-                statement.setArray(++i, SqlArrays.of(connection, "int8", positions, Position::epoch));
-                statement.setArray(++i, SqlArrays.of(connection, "int8", positions, Position::after));
-                statement.setArray(
-                        ++i,
-                        SqlArrays.of(
-                                connection,
-                                "int8",
-                                positions,
-                                each -> each.sweep().after()));
-                statement.setArray(
-                        ++i,
-                        SqlArrays.of(
-                                connection,
-                                "int8",
-                                positions,
-                                each -> each.sweep().to()));
+                statement.setObject(++i, lanes(positions, Position::lane));
+                statement.setObject(++i, longs(positions, Position::epoch));
+                statement.setObject(++i, longs(positions, Position::after));
+                statement.setObject(++i, longs(positions, each -> each.sweep().after()));
+                statement.setObject(++i, longs(positions, each -> each.sweep().to()));
                 var wanted = wanted(positions);
-                statement.setArray(++i, SqlArrays.of(connection, "int2", wanted, OutboxRecord.Key::lane));
-                statement.setArray(++i, SqlArrays.of(connection, "int8", wanted, OutboxRecord.Key::id));
+                statement.setObject(++i, lanes(wanted, OutboxRecord.Key::lane));
+                statement.setObject(++i, longs(wanted, OutboxRecord.Key::id));
                 statement.setInt(++i, limit.rows());
                 statement.setLong(++i, limit.bytes());
-                return onKnownServer(connection, owner, claimed(statement, limit));
+                var answer = claimed(statement, limit, oldestWriter);
+                requireKnown(connection, owner, answer.server());
+                return answer.claim();
             }
         });
     }
 
+    /** The driver sends arrays of primitives in binary form, which the server need not parse. */
+    private static <T> long[] longs(Collection<T> values, ToLongFunction<T> column) {
+        var array = new long[values.size()];
+        int i = 0;
+        for (var value : values) array[i++] = column.applyAsLong(value);
+        return array;
+    }
+
+    private static <T> short[] lanes(Collection<T> values, ToIntFunction<T> column) {
+        var array = new short[values.size()];
+        int i = 0;
+        for (var value : values) array[i++] = (short) column.applyAsInt(value);
+        return array;
+    }
+
     private record Answer(long server, Claim claim) {}
 
-    private Claim onKnownServer(Connection connection, String owner, Answer answer) throws SQLException {
-        if (servers.isAnother(owner, answer.server())) {
+    private void requireKnown(Connection connection, String owner, long server) throws SQLException {
+        if (servers.isAnother(owner, server)) {
             try (var statement = connection.prepareStatement(expel)) {
                 statement.setString(1, owner);
                 statement.executeUpdate();
             }
         }
-        sequences.nowAndThen(connection, answer.server());
-        servers.arriveAt(owner, answer.server());
-        return answer.claim();
+        sequences.nowAndThen(connection, server);
+        servers.arriveAt(owner, server);
     }
 
     private static List<OutboxRecord.Key> wanted(List<Position> positions) {
@@ -118,7 +139,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
         return keys;
     }
 
-    private static Answer claimed(PreparedStatement statement, Limit limit) throws SQLException {
+    private Answer claimed(PreparedStatement statement, Limit limit, long oldestWriter) throws SQLException {
         long server = 0;
         long xmin = 0;
         long xmax = 0;
@@ -138,6 +159,8 @@ final class PostgresOutboxRecords implements OutboxRecords {
                 records.add(record(rows));
             }
         }
+        writers.saw(xmin, xmax);
+        xmin = Math.max(xmin, Math.min(oldestWriter, xmax));
         return new Answer(server, new Claim(xmin, xmax, came == wanted && swept < limit.rows(), records));
     }
 
@@ -180,21 +203,9 @@ final class PostgresOutboxRecords implements OutboxRecords {
         return database.call(connection -> {
             try (var statement = connection.prepareStatement(remove)) {
                 statement.setString(1, owner);
-                statement.setArray(
-                        2,
-                        SqlArrays.of(
-                                connection,
-                                "int2",
-                                rows,
-                                settled -> settled.row().lane()));
-                statement.setArray(
-                        3,
-                        SqlArrays.of(
-                                connection,
-                                "int8",
-                                rows,
-                                settled -> settled.row().id()));
-                statement.setArray(4, SqlArrays.of(connection, "int8", rows, Settled::epoch));
+                statement.setObject(2, lanes(rows, settled -> settled.row().lane()));
+                statement.setObject(3, longs(rows, settled -> settled.row().id()));
+                statement.setObject(4, longs(rows, Settled::epoch));
                 statement.setObject(5, servers.of(owner), Types.BIGINT);
                 try (var removed = statement.executeQuery()) {
                     return removed.next() ? removed.getInt(1) : 0;
@@ -247,6 +258,41 @@ final class PostgresOutboxRecords implements OutboxRecords {
                     return row.next() ? new Place(row.getInt(1), row.getLong(2), row.getString(3)) : Place.FIRST;
                 }
             }
+        });
+    }
+
+    @Override
+    public void storeFloors(String owner, Collection<Floor> floors) throws SQLException {
+        database.call(connection -> {
+            try (var statement = connection.prepareStatement(storeFloors)) {
+                statement.setString(1, owner);
+                statement.setObject(2, lanes(floors, Floor::lane));
+                statement.setObject(3, longs(floors, Floor::epoch));
+                statement.setObject(4, longs(floors, Floor::id));
+                statement.setObject(5, servers.of(owner), Types.BIGINT);
+                return statement.execute();
+            }
+        });
+    }
+
+    @Override
+    public List<Floor> takeFloors(String owner, Collection<Integer> lanes) throws SQLException {
+        return database.call(connection -> {
+            long server = 0;
+            var floors = new ArrayList<Floor>();
+            try (var statement = connection.prepareStatement(takeFloors)) {
+                statement.setString(1, owner);
+                statement.setObject(2, lanes(lanes, lane -> lane));
+                try (var rows = statement.executeQuery()) {
+                    while (rows.next()) {
+                        server = rows.getLong(1);
+                        int lane = rows.getInt(2);
+                        if (!rows.wasNull()) floors.add(new Floor(lane, rows.getLong(3), rows.getLong(4)));
+                    }
+                }
+            }
+            requireKnown(connection, owner, server); // a floor is a position, too
+            return floors;
         });
     }
 }

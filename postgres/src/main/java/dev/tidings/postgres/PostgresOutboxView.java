@@ -18,6 +18,10 @@ final class PostgresOutboxView implements OutboxView {
     private static final String WAITING =
             "select count(*) from (select from {schema}.outbox where given_up_at is null limit ?) waiting";
 
+    /** A service counts every two seconds, so it must not cross all rows that an old snapshot keeps. */
+    private static final String WAITING_ABOVE_FLOORS =
+            KnownServers.in("select coalesce({schema}.outbox_count_above_floors({server}, ?), (" + WAITING + "))");
+
     private static final String HELD = """
         select type, reason, count(*), given_up_at is not null from {schema}.outbox where held_until is not null
          group by type, reason, given_up_at is not null order by count(*) desc, type, reason limit 100""";
@@ -27,10 +31,22 @@ final class PostgresOutboxView implements OutboxView {
 
     private final Database database;
     private final Schema schema;
+    private final boolean usesFloors;
 
+    /** Creates a view that needs only the right to read the tables. */
     PostgresOutboxView(Database database, Schema schema) {
+        this(database, schema, false);
+    }
+
+    private PostgresOutboxView(Database database, Schema schema, boolean usesFloors) {
         this.database = database;
         this.schema = schema;
+        this.usesFloors = usesFloors;
+    }
+
+    /** Creates a view that needs the rights of a service. */
+    static PostgresOutboxView ofService(Database database, Schema schema) {
+        return new PostgresOutboxView(database, schema, true);
     }
 
     @Override
@@ -50,8 +66,9 @@ final class PostgresOutboxView implements OutboxView {
     @Override
     public long waiting(long limit) {
         return database.ask(connection -> {
-            try (var statement = connection.prepareStatement(schema.in(WAITING))) {
+            try (var statement = connection.prepareStatement(schema.in(usesFloors ? WAITING_ABOVE_FLOORS : WAITING))) {
                 statement.setLong(1, limit);
+                if (usesFloors) statement.setLong(2, limit);
                 try (var row = statement.executeQuery()) {
                     row.next();
                     return row.getLong(1);

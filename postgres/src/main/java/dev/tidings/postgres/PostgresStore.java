@@ -104,7 +104,7 @@ public final class PostgresStore implements Store {
         this.personalKeys = bounded.patient(PersonalKeys.class, new PostgresPersonalKeys(database, schema));
         this.announcements = new PostgresAnnouncements(database, schema);
         this.history = new PostgresHistory(database, schema);
-        this.outboxView = new PostgresOutboxView(database, schema);
+        this.outboxView = PostgresOutboxView.ofService(database, schema);
         this.backlogs = new PostgresBacklogs(database, schema);
         this.attention = new PostgresAttention(database, schema);
         this.retention = new PostgresRetention(database, schema);

@@ -36,6 +36,7 @@ public final class StoreInspection {
             "outbox",
             "outbox_lane",
             "outbox_relay",
+            "outbox_floor",
             "scheduled",
             "inbox",
             "inbox_rest",

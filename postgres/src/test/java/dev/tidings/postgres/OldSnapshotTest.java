@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,8 +20,10 @@ class OldSnapshotTest {
 
     @Test
     void h18_the_relay_skips_deleted_rows_despite_an_old_snapshot() throws Exception {
-        // A relay that loses its lease begins at the lowest id again.
+        // A relay that loses its lease may begin at the lowest id again.
         var patient = World.BRISK.lease(Duration.ofMinutes(10));
+        // With new statistics, this test's own count of the rows would read the index.
+        world.execute("alter table {schema}.outbox set (autovacuum_enabled = false)");
         var tidings = world.start(application -> application.types(Moved.class).relay(patient));
         await().until(() -> world.count("select count(*) from {schema}.outbox_lane where owner is not null") == 64);
         try (var old = world.dataSource().getConnection()) {
@@ -49,8 +52,47 @@ class OldSnapshotTest {
         }
     }
 
-    /** Sessions report their reads with a delay of up to ten seconds, or when they end. So this ends them. */
+    @Test
+    void h18_a_new_relay_skips_deleted_rows_despite_an_old_snapshot() throws Exception {
+        world.execute("alter table {schema}.outbox set (autovacuum_enabled = false)"); // its reads would count
+        int inEachLane = 1_000;
+        long all = 64L * inEachLane;
+        var dead = new DeadRows(world, inEachLane);
+        try (dead) {
+            // For this relay the deleted rows are a gap, as after a rollback. The old transaction must not keep it
+            // open.
+            var first = world.start(application -> application.types(Moved.class));
+            world.execute(DeadRows.insert(1));
+            await().until(() ->
+                    world.count("select count(*) from {schema}.outbox_floor where id > " + inEachLane) == 64);
+            first.close();
+
+            // Its check reads one lane a second.
+            assertThat(pagesOfNewRelay()).isLessThan(all / 2);
+
+            world.execute("delete from {schema}.outbox_floor");
+            assertThat(pagesOfNewRelay()).isGreaterThan(all / 2);
+        }
+    }
+
+    private long pagesOfNewRelay() {
+        var pages = "select pg_stat_get_blocks_fetched('{schema}.outbox'::regclass)"
+                + " + pg_stat_get_blocks_fetched('{schema}.outbox_pkey'::regclass)";
+        long before = reported(pages);
+        try (var mover = new Mover(world.store(), UnaryOperator.identity())) {
+            mover.publish(1, 10);
+            await().until(() -> mover.heard().size() == 10);
+        }
+        return reported(pages) - before;
+    }
+
     private long entriesRead() {
+        return reported("select idx_tup_read from pg_stat_user_indexes"
+                + " where schemaname = '{schema}' and indexrelname = 'outbox_pkey'");
+    }
+
+    /** Sessions report their reads with a delay of up to ten seconds, or when they end. So this ends them. */
+    private long reported(String count) {
         var now = world.text("select clock_timestamp()::text");
         await().until(() -> {
             world.leaveConnections(); // each time, because the pool may be opening a connection
@@ -59,12 +101,7 @@ class OldSnapshotTest {
                             + now + "'")
                     == 0;
         });
-        return counted();
-    }
-
-    private long counted() {
-        return world.count("select idx_tup_read from pg_stat_user_indexes"
-                + " where schemaname = '{schema}' and indexrelname = 'outbox_pkey'");
+        return world.count(count);
     }
 
     private static List<Moved> moves(int batch) {

@@ -72,7 +72,9 @@ class ReusedIdsTest {
 
         records.hold(ME, List.of(new OutboxRecord.Held(lost.key(), new OutboxRecord.Wait.ForAPerson(), "refused")));
         records.remove(ME, List.of(new OutboxRecords.Settled(lost, epoch)));
+        records.storeFloors(ME, List.of(new OutboxRecords.Floor(lane, epoch, lost.id())));
 
+        assertThat(servers.onPrimary("select id from tidings.outbox_floor")).isEmpty();
         assertThat(servers.onPrimary("select message_id from tidings.outbox where held_until is null"))
                 .containsExactly("new");
     }

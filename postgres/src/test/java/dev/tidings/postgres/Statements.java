@@ -24,6 +24,7 @@ import dev.tidings.spi.store.KeptProgress;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.OutboxRecord;
+import dev.tidings.spi.store.OutboxRecords.Floor;
 import dev.tidings.spi.store.OutboxRecords.Limit;
 import dev.tidings.spi.store.OutboxRecords.Place;
 import dev.tidings.spi.store.OutboxRecords.Position;
@@ -108,6 +109,13 @@ final class Statements {
     private void relay(Map<String, PageCount.Work> all) {
         var records = store.outbox().records();
         all.put("claim new messages", this::claimNew);
+        all.put("claim new messages of one lane", () -> {
+            var position = new Position(0, requireNonNull(epochs().get(0)), above, List.of(1L), Sweep.NONE);
+            records.claim("me", List.of(position), new Limit(10, 1 << 20));
+        });
+        all.put(
+                "store a floor",
+                () -> records.storeFloors("me", List.of(new Floor(0, requireNonNull(epochs().get(0)), 1))));
         all.put("hold a message", () -> hold(publishAndClaim(), new OutboxRecord.Wait.For(LONG)));
         all.put("give a message up", () -> hold(publishAndClaim(), new OutboxRecord.Wait.ForAPerson()));
         all.put("remove a message", () -> remove(publishAndClaim()));

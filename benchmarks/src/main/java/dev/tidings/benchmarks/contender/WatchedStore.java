@@ -81,5 +81,15 @@ final class WatchedStore extends ForwardingStore {
         public Place freeStranded(String owner, Place from) throws SQLException {
             return records.freeStranded(owner, from);
         }
+
+        @Override
+        public void storeFloors(String owner, Collection<Floor> floors) throws SQLException {
+            records.storeFloors(owner, floors);
+        }
+
+        @Override
+        public List<Floor> takeFloors(String owner, Collection<Integer> lanes) throws SQLException {
+            return records.takeFloors(owner, lanes);
+        }
     }
 }

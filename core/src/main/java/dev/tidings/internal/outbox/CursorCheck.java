@@ -33,6 +33,7 @@ final class CursorCheck {
         this.records = records;
         this.owner = owner;
         this.environment = environment;
+        this.turn = owner.hashCode(); // floors outlive a relay, so short-lived ones must not all check the same lanes
         this.due = environment.nanoTime();
     }
 

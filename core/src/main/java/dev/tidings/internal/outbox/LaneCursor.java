@@ -103,6 +103,18 @@ final class LaneCursor {
         }
     }
 
+    /** Returns the id up to which the cursor asks for no row any more. Call it between two batches. */
+    long floor() {
+        long floor = range.to() > 0 ? range.after() : highest;
+        if (!missing.isEmpty()) floor = Math.min(floor, missing.firstKey() - 1);
+        return again.isEmpty() ? floor : Math.min(floor, again.first() - 1);
+    }
+
+    /** Starts above the floor that an earlier owner has stored. Call it before the first {@link #position}. */
+    void startAbove(long floor) {
+        highest = floor;
+    }
+
     boolean hasMoved() {
         return highest > 0;
     }
@@ -118,7 +130,7 @@ final class LaneCursor {
         return id <= highest && !isInRange && !missing.containsKey(id) && !again.contains(id);
     }
 
-    /** Continues at the lowest id, as a new owner of the lane does. */
+    /** Continues at the lowest id. */
     void beginAgain() {
         highest = 0;
         missing.clear();

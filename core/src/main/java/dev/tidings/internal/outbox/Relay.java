@@ -51,9 +51,6 @@ public final class Relay {
     /** Poll interval for held rows whose predecessor is gone. */
     private static final Duration LOOK_FOR_STRANDED = Duration.ofSeconds(1);
 
-    /** Poll interval for rows that no signal announces. */
-    private static final Duration EXPECTING = Duration.ofMillis(100);
-
     private final Outbox outbox;
     private final Schedule schedule;
     private final DueMessages due;
@@ -65,13 +62,14 @@ public final class Relay {
     private final Environment environment;
     private final Leases leases;
     private final CursorCheck check;
+    private final Floors floors;
+    private final UnreadLanes unread;
     private final OutboxLimit limit;
     private final BackgroundTask task;
     private final Set<Integer> lanesHere = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lifecycle = new ReentrantLock();
     private OutboxSignal.@Nullable Listening listening; // guarded by lifecycle
     private int turn;
-    private Duration idle; // for the relay's thread
     private OutboxRecords.Place stranded = OutboxRecords.Place.FIRST; // for the relay's thread, like the next field
     private long lookForStrandedAt;
     private @Nullable Long cutOffSince; // for the relay's thread
@@ -95,7 +93,8 @@ public final class Relay {
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting(), environment);
-        this.idle = settings.busyPoll();
+        this.floors = new Floors(records, owner, settings, environment);
+        this.unread = new UnreadLanes(settings);
         this.task = BackgroundTask.onOwnThread(
                 "tidings-relay", environment, new FailurePauses(FIRST_PAUSE, LONGEST_PAUSE), new Relaying());
     }
@@ -121,7 +120,7 @@ public final class Relay {
         lifecycle.lock();
         try {
             if (listening != null || task.isStopping()) return;
-            listening = signal.listen(task::wake);
+            listening = signal.listen(this::wakeHere);
             due.start();
             limit.start();
             task.start();
@@ -159,18 +158,27 @@ public final class Relay {
 
     /** Wakes the relays that hold the lanes of committed messages. */
     void wake(List<PendingMessage> messages) {
-        boolean here = false;
+        long here = 0;
         boolean elsewhere = false;
         for (var each : messages) {
-            if (lanesHere.contains(laneOf(each))) here = true;
+            int lane = laneOf(each);
+            if (lanesHere.contains(lane)) here |= UnreadLanes.of(lane);
             else elsewhere = true;
         }
-        if (here) task.wake();
+        if (here != 0) {
+            unread.add(here);
+            task.wake();
+        }
         if (elsewhere) signal.send();
     }
 
-    private void wakeAll() {
+    private void wakeHere() {
+        unread.addAll();
         task.wake();
+    }
+
+    private void wakeAll() {
+        wakeHere();
         signal.send();
     }
 
@@ -183,18 +191,17 @@ public final class Relay {
 
         @Override
         public Duration run() throws SQLException, InterruptedException {
-            if (pass()) {
-                idle = settings.busyPoll();
-                return Duration.ZERO;
-            }
-            idle = longer(idle, expectsMore() ? EXPECTING : settings.idlePoll());
-            if (!leases.begun()) return idle;
-            return Duration.ofNanos(Math.min(idle.toNanos(), leases.untilDue(environment.nanoTime())));
+            boolean published = pass(unread.begin(environment.nanoTime()));
+            long now = environment.nanoTime();
+            var sleep =
+                    unread.end(published, expectsMore(), now, leases.begun() ? leases.untilDue(now) : Long.MAX_VALUE);
+            return published ? Duration.ZERO : sleep;
         }
 
         @Override
         public void failed() {
             leases.lookAgain();
+            unread.addAll();
         }
 
         @Override
@@ -208,7 +215,8 @@ public final class Relay {
     private void drain() {
         try {
             long deadline = environment.nanoTime() + LONGEST_DRAIN.toNanos();
-            while (environment.nanoTime() < deadline && pass()) {}
+            while (environment.nanoTime() < deadline && pass(UnreadLanes.ALL)) {}
+            floors.store(leases.cursors());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (SQLException | RuntimeException | Error e) { // the lanes must be given back all the same
@@ -220,11 +228,6 @@ public final class Relay {
         return leases.cursors().stream().anyMatch(LaneCursor::expectsMore);
     }
 
-    private static Duration longer(Duration now, Duration longest) {
-        var doubled = now.multipliedBy(2);
-        return doubled.compareTo(longest) < 0 ? doubled : longest;
-    }
-
     private void leave() {
         lanesHere.clear();
         try {
@@ -234,8 +237,8 @@ public final class Relay {
         }
     }
 
-    /** Publishes one batch. Returns whether another may follow at once. */
-    private boolean pass() throws SQLException, InterruptedException {
+    /** Publishes one batch from these lanes. Returns whether another may follow at once. */
+    private boolean pass(long lanes) throws SQLException, InterruptedException {
         if (broker.takesMessages()) {
             cutOffSince = null;
             leases.keep();
@@ -245,14 +248,17 @@ public final class Relay {
         noteLanes();
         if (!broker.takesMessages()) return false;
         check.runIfDue(leases.cursors());
-        var positions = positions();
+        floors.storeIfDue(leases.cursors());
+        var positions = positions(floors.startNew(leases.cursors()) ? UnreadLanes.ALL : lanes);
         if (positions.isEmpty()) return false;
         freeStranded();
         var limit = new OutboxRecords.Limit(settings.batch(), settings.batchBytes());
         var claim = records.claim(owner, positions, limit);
         try {
             noteSeen(positions, claim);
-            return !claim.rows().isEmpty() && publish(claim.rows());
+            boolean published = !claim.rows().isEmpty() && publish(claim.rows());
+            if (!expectsMore()) unread.finished(claim);
+            return published;
         } catch (Error e) { // the cursors may be wrong: the next owner of the lanes reads all rows again
             leave();
             throw e;
@@ -285,11 +291,12 @@ public final class Relay {
     }
 
     /** Rotates the lanes, so that none always comes last. */
-    private List<OutboxRecords.Position> positions() {
+    private List<OutboxRecords.Position> positions(long lanes) {
         long now = environment.nanoTime();
         if (!leases.hold(now)) return List.of();
         var positions = new ArrayList<OutboxRecords.Position>();
-        for (var cursor : leases.cursors()) positions.add(cursor.position(now));
+        for (var cursor : leases.cursors())
+            if ((lanes & UnreadLanes.of(cursor.lane())) != 0) positions.add(cursor.position(now));
         if (!positions.isEmpty()) Collections.rotate(positions, turn++ % positions.size());
         return positions;
     }

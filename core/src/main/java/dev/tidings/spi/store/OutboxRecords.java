@@ -45,6 +45,23 @@ public interface OutboxRecords {
     Place freeStranded(String owner, Place from) throws SQLException;
 
     /**
+     * Stores floors for the next owners of the lanes. The store lowers each floor below the held rows of its lane. By
+     * default it stores nothing.
+     */
+    default void storeFloors(String owner, Collection<Floor> floors) throws SQLException {}
+
+    /**
+     * Returns the floors of lanes that this owner has just taken, with its epochs. A floor only saves work, so the store
+     * leaves out each one that may be wrong, and may leave out all. By default it returns none.
+     */
+    default List<Floor> takeFloors(String owner, Collection<Integer> lanes) throws SQLException {
+        return List.of();
+    }
+
+    /** The id up to which a lane has no rows to publish, and will get none. */
+    record Floor(int lane, long epoch, long id) {}
+
+    /**
      * A place among the held rows of a lane.
      *
      * @param obstacle a number for a reason and a route; in each lane, obstacles come before subjects
@@ -91,7 +108,7 @@ public interface OutboxRecords {
     /**
      * The rows that were visible in one snapshot of the database.
      *
-     * @param xmin every transaction below it has ended
+     * @param xmin every transaction below it has ended, or had drawn no id of a row when the claim began
      * @param xmax no transaction from here on had an id yet
      * @param complete whether all requested rows are here
      */

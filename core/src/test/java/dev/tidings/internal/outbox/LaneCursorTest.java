@@ -174,6 +174,12 @@ class LaneCursorTest {
     private static void claim(ModelLane lane, LaneCursor cursor, List<Long> claimed, long now, int limit, int failing) {
         if (lane.visible.headSet(cursor.allBelow().sweep().to(), true).stream().anyMatch(cursor::hasPassed))
             throw new AssertionError("the cursor has passed a row");
+        long floor = cursor.floor();
+        if (!lane.visible.headSet(floor, true).isEmpty()
+                || lane.open.stream()
+                        .anyMatch(writer ->
+                                !writer.ids().isEmpty() && writer.ids().getFirst() <= floor))
+            throw new AssertionError("the floor hides a row");
         var position = cursor.position(now);
         var claim = lane.claim(position, limit);
         var ids = claim.rows().stream().map(OutboxRecord::id).toList();

@@ -99,6 +99,7 @@ class ContextTest {
                         "inbox_consumer",
                         "inbox_horizon",
                         "instance_trouble",
+                        "outbox_floor",
                         "outbox_lane",
                         "outbox_relay",
                         "recurrence",

@@ -112,6 +112,15 @@ final class MemoryLanes implements Lanes {
         }
     }
 
+    long epoch(int lane) {
+        database.lock();
+        try {
+            return lanes[lane].epoch();
+        } finally {
+            database.unlock();
+        }
+    }
+
     boolean isHeld(int lane, String owner, long epoch) {
         database.lock();
         try {

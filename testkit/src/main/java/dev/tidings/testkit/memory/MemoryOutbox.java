@@ -39,6 +39,7 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView {
     private final MemoryDatabase database;
     private final MemoryLanes lanes;
     private final Map<Integer, Long> lastIds = new HashMap<>();
+    private final Map<Integer, Long> floors = new HashMap<>();
 
     /** Committed rows by lane and id. */
     private final TreeMap<OutboxRecord.Key, MemoryRow> rows =
@@ -383,6 +384,36 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView {
 
     private static String type(MemoryRow row) {
         return requireNonNull(row.pending().message().properties().type(), "type");
+    }
+
+    @Override
+    public void storeFloors(String owner, Collection<Floor> given) {
+        database.lock();
+        try {
+            for (var floor : given)
+                if (lanes.isOwned(floor.lane(), owner, floor.epoch()))
+                    floors.put(
+                            floor.lane(),
+                            ofLane(floor.lane())
+                                    .filter(MemoryRow::isHeld)
+                                    .map(row -> row.id() - 1)
+                                    .reduce(floor.id(), Math::min));
+        } finally {
+            database.unlock();
+        }
+    }
+
+    @Override
+    public List<Floor> takeFloors(String owner, Collection<Integer> taken) {
+        database.lock();
+        try {
+            return taken.stream()
+                    .filter(lane -> lanes.isOwned(lane, owner))
+                    .map(lane -> new Floor(lane, lanes.epoch(lane), floors.getOrDefault(lane, 0L)))
+                    .toList();
+        } finally {
+            database.unlock();
+        }
     }
 
     private Stream<MemoryRow> ofLane(int lane) {

@@ -113,6 +113,10 @@ enum OutboxBug implements SeededBug {
             return DefectPatch.sql(
                             "outbox_claim", "where l.owner = me and l.expires_at > clock_timestamp()", "where true")
                     .and(DefectPatch.sql("outbox_claim", "and l.epoch = p.epoch", ""))
+                    .and(DefectPatch.sql(
+                            "outbox_claim_new",
+                            "where l.owner = me and l.expires_at > clock_timestamp() and l.epoch = p.epoch",
+                            ""))
                     .and(lease(Duration.ofMillis(100)));
         }
     },

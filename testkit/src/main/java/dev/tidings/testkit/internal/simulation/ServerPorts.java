@@ -92,9 +92,9 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
 
     private @Nullable Object checked(String call, Object[] arguments, Real real) throws Throwable {
         return switch (call) {
-            case "OutboxRecords.claim" -> claimRows((String) arguments[0], real);
+            case "OutboxRecords.claim", "OutboxRecords.takeFloors" -> claimRows((String) arguments[0], real);
             case "OutboxRecords.remove" -> isAnother(arguments[0]) ? Integer.valueOf(0) : real.call();
-            case "OutboxRecords.hold" -> isAnother(arguments[0]) ? null : real.call();
+            case "OutboxRecords.hold", "OutboxRecords.storeFloors" -> isAnother(arguments[0]) ? null : real.call();
             case "ProjectionLog.claim" -> askFor(new Reader((Shard) arguments[0], ((Owner) arguments[1]).name()), real);
             case "ProjectionLog.hold" -> {
                 var lease = (Lease) arguments[1];

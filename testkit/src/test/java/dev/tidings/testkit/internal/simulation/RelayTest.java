@@ -52,6 +52,19 @@ class RelayTest {
     }
 
     @Test
+    void a_lone_message_costs_one_claim_and_one_removal() {
+        var one = relays.start("one").instance();
+        stage.passes(ofMillis(10_500));
+        int before = stage.called("OutboxRecords.claim").size();
+
+        relays.publish(one, 1);
+        stage.passes(ofMillis(1));
+
+        assertThat(stage.called("OutboxRecords.claim")).hasSize(before + 1);
+        assertThat(stage.called("OutboxRecords.remove")).hasSize(1);
+    }
+
+    @Test
     void a_refused_message_delays_only_its_subject() {
         var one = relays.start("one").instance();
         relays.answers(
@@ -259,7 +272,7 @@ class RelayTest {
 
         stage.passes(ofMinutes(1));
 
-        assertThat(waits("OutboxRecords.claim", before - 1)).startsWith(400L, 800L);
+        assertThat(waits("OutboxRecords.claim", before - 1)).startsWith(200L, 400L, 800L);
         assertThat(stage.called("OutboxRecords.claim").size() - before).isBetween(28, 36);
         assertThat(stage.called("Lanes.renew").stream().filter(at -> at.compareTo(ofMinutes(1)) > 0))
                 .hasSizeBetween(28, 33);
