@@ -50,7 +50,7 @@ final class DatabaseStage implements AutoCloseable {
 
     private DatabaseStage(DatabaseServer server) {
         this.server = server;
-        this.pool = server.place().pool(HeldSnapshot.WRITERS + 2);
+        this.pool = server.place().pool(18);
     }
 
     private static String bodyOf() {

@@ -1,8 +1,8 @@
 package dev.tidings.benchmarks.scenario;
 
+import dev.tidings.RelaySettings;
 import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.Library;
-import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
@@ -10,9 +10,6 @@ import dev.tidings.benchmarks.report.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Measures the relay while a forgotten transaction prevents the removal of deleted rows. */
 public final class HeldSnapshot implements Scenario {
@@ -21,8 +18,17 @@ public final class HeldSnapshot implements Scenario {
     private static final int WARM_UP = 5;
     private static final int PER_SECOND = 800;
 
-    /** Enough writers for the rate even if a commit takes 20 ms. */
-    static final int WRITERS = 16;
+    /** The relay renews its leases three times in a lease, and stores its floors once. */
+    private static final long PER_RENEWAL =
+            PER_SECOND * RelaySettings.DEFAULT.lease().toSeconds() / 3;
+
+    /** Leaves a dead version of each row. It never waits for the relay, so the two cannot deadlock. */
+    private static final String RENEWAL =
+            "update tidings.%1$s set epoch = epoch where lane in (select lane from tidings.%1$s for update skip locked)";
+
+    /** Draws an id in each lane that never gets a row, as a rollback does. */
+    private static final String ROLLBACKS =
+            "select nextval(('tidings.outbox_id_' || lane)::regclass) from generate_series(0, 63) lane";
 
     private static final String BEGIN = "in the beginning";
     private static final String END = "at the end";
@@ -56,12 +62,9 @@ public final class HeldSnapshot implements Scenario {
                 held.setAutoCommit(false);
                 statement.execute("select pg_current_xact_id()");
                 bursts.all(begin);
-                worker.restart();
                 long began = System.nanoTime();
-                long steady = write(plan.heldSeconds(), database);
-                worker.reach(steady);
+                long steady = age(plan.heldSeconds(), database, worker, stage);
                 written = String.format(Locale.ROOT, "%,d rows in %.1f s", steady, (System.nanoTime() - began) / 1e9);
-                stage.purge();
                 bursts.all(end);
                 worker.until(0);
                 for (int round = 1; round <= plan.rounds(); round++) takenOver.add(bursts.byNewRelay());
@@ -76,29 +79,33 @@ public final class HeldSnapshot implements Scenario {
                     List.of(
                             new Series(BEGIN, "the transaction has just begun", begin),
                             new Series(END, "the relay that ran all the time", end),
-                            new Series(TAKEN_OVER, "it begins at the lowest id, across all that is dead", takenOver))));
+                            new Series(TAKEN_OVER, "it begins at the stored floors", takenOver))));
         }
     }
 
     /**
-     * Writes single rows, each in its own transaction.
+     * Leaves the dead rows of this many seconds, as fast as the relay publishes them.
      *
-     * @return number of rows
+     * @return number of messages
      */
-    private static long write(double seconds, DatabaseStage database) throws Exception {
-        var written = new AtomicInteger();
-        try (var writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            var all = new ArrayList<Future<?>>();
-            for (int i = 0; i < WRITERS; i++)
-                all.add(writers.submit(() -> {
-                    new Pace(seconds, PER_SECOND / WRITERS).each((due, rows) -> {
-                        for (int row = 0; row < rows; row++) database.fill(written.getAndIncrement(), 1);
-                    });
-                    return null;
-                }));
-            for (var writer : all) writer.get();
+    private static long age(double seconds, DatabaseStage database, WorkerProcess worker, Stage stage)
+            throws Exception {
+        database.execute(ROLLBACKS);
+        long rows = (long) Math.ceil(seconds * PER_SECOND);
+        long renewals = 0;
+        for (long written = 0; written < rows; ) {
+            int step = (int) Math.min(rows - written, 2 * BURST);
+            worker.restart();
+            database.fill(0, step);
+            worker.reach(step);
+            stage.purge();
+            written += step;
+            for (; renewals < written / PER_RENEWAL; renewals++) {
+                database.execute(RENEWAL.formatted("outbox_lane"));
+                if (renewals % 3 == 0) database.execute(RENEWAL.formatted("outbox_floor"));
+            }
         }
-        return written.get();
+        return rows;
     }
 
     private record Bursts(
