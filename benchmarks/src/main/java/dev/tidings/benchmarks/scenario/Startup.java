@@ -4,7 +4,6 @@ import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +31,8 @@ public final class Startup implements Scenario {
         if (checkout.isEmpty())
             throw new BenchException("The system property tidings.checkout is not set; ./tidings bench sets it.");
         var demos = new ArrayList<Demo>();
-        if (!plan.previous().isEmpty()) demos.add(new Demo(BenchPlan.PREVIOUS, checkoutOf(plan.previous())));
+        var release = plan.release();
+        if (release != null) demos.add(new Demo(BenchPlan.PREVIOUS, release.toAbsolutePath()));
         demos.add(new Demo("demo", Path.of(checkout)));
         for (var demo : demos) DemoProcess.build(demo.checkout());
         int rounds = Math.min(MOST_ROUNDS, plan.rounds());
@@ -46,7 +46,7 @@ public final class Startup implements Scenario {
                 .toList();
         var explanation = "from ./tidings demo, built but with no state and nothing unpacked, to its first mail";
         return List.of(
-                plan.previous().isEmpty()
+                release == null
                         ? ScenarioResult.alone(name(), explanation, series)
                         : ScenarioResult.ofTimes(name(), explanation, BenchPlan.PREVIOUS, series));
     }
@@ -56,13 +56,6 @@ public final class Startup implements Scenario {
         Demo(String name, Path checkout) {
             this(name, checkout, new ArrayList<>());
         }
-    }
-
-    /** The class path of a release begins with a jar in {@code core/target}. */
-    private static Path checkoutOf(String classPath) {
-        return Path.of(classPath.substring(0, classPath.indexOf(File.pathSeparator)))
-                .resolve("../../..")
-                .normalize();
     }
 
     private static Measurement measure(Path checkout) throws IOException, InterruptedException {
