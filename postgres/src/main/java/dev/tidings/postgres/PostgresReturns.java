@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,7 @@ final class PostgresReturns implements Returns {
     private static final int STEPS = 100;
 
     private final Database database;
+    private final Schema schema;
     private final String claim;
     private final String due;
     private final String renew;
@@ -85,9 +87,11 @@ final class PostgresReturns implements Returns {
     private final String keepRecord;
     private final String retryNow;
     private final Map<String, Place> places = new ConcurrentHashMap<>(); // by queue
+    private final Map<Set<String>, DueQueues> searches = new ConcurrentHashMap<>();
 
     PostgresReturns(Database database, Schema schema) {
         this.database = database;
+        this.schema = schema;
         this.claim = schema.in(CLAIM);
         this.due = schema.in(DUE);
         this.renew = schema.in(RENEW);
@@ -117,6 +121,12 @@ final class PostgresReturns implements Returns {
                 claims.addAll(claim(connection, queue, true, suspects, lease, next.suspectFrom()));
             return new Due(claims, next.earlier());
         });
+    }
+
+    @Override
+    public Set<String> dueQueues(Set<String> queues, Duration within) throws SQLException {
+        var search = searches.computeIfAbsent(Set.copyOf(queues), all -> new DueQueues(schema, all));
+        return database.call(connection -> search.find(connection, within));
     }
 
     /**

@@ -229,6 +229,8 @@ final class Statements {
                     returns.renew(claims, LONG);
                     returns.release(claims);
                 }));
+        // Another set each time, so that the search begins at the lowest time.
+        all.put("find due queues", () -> returns.dueQueues(Set.of(QUEUE, "idle" + ++number), NOW));
         all.put("recall dead letters", () -> returns.recall(QUEUE, List.of("thing.moved"), 0));
         all.put(
                 "claim a message that fails again",

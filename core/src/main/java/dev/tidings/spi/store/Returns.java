@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,14 @@ public interface Returns {
      * @param suspects how many messages that may have ended a process
      */
     Due claim(String queue, int limit, int suspects, Duration lease) throws SQLException;
+
+    /**
+     * Returns the queues in which a {@link #claim} may have work, now or within the given time. An instance asks once a
+     * second for all its queues, and does not poll the others. The answer may name more queues; by default, it names all.
+     */
+    default Set<String> dueQueues(Set<String> queues, Duration within) throws SQLException {
+        return queues;
+    }
 
     /** Extends claims that are still valid. */
     void renew(Collection<Claimed> claims, Duration lease) throws SQLException;

@@ -242,7 +242,32 @@ end $$;
 
 -- --
 
--- SECTION size
+-- Returns the queues with a message that is due within a time. Rows that are due before from_due are skipped, as in
+-- unhandled_due. with_behind adds the queues with messages that wait for others, which unhandled_promote must check.
+create function unhandled_due_queues(of_queues text[], from_due timestamptz, within_ms bigint, with_behind boolean)
+    returns table (looked_at timestamptz, queues text[])
+    language plpgsql volatile set search_path from current set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off as $$
+declare
+    -- Variables, as in unhandled_due.
+    no constant boolean := false;
+    yes constant boolean := true;
+    by_now constant timestamptz := clock_timestamp();
+    soon constant timestamptz := by_now + within_ms * interval '1 ms';
+begin
+    return query
+    select by_now, array(
+        select q from unnest(of_queues) q
+         -- Not "exists": the order makes the planner take the right index, even while the table is small.
+         where (select u.due_at from unhandled u
+                 where u.queue = q and u.state = 'RETRY' and (u.attempts > u.ended) = no and u.due_at >= from_due
+                 order by u.due_at limit 1) <= soon
+            or (select u.due_at from unhandled u
+                 where u.queue = q and u.state = 'RETRY' and (u.attempts > u.ended) = yes and u.due_at >= from_due
+                 order by u.due_at limit 1) <= soon
+            or with_behind and (select u.id from unhandled u
+                                 where u.queue = q and u.state = 'BEHIND' order by u.subject, u.id limit 1) is not null);
+end $$;
 
 -- --
 

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -129,6 +130,20 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
             claims.addAll(claim(queue, true, suspects, lease));
             var next = retries(queue).map(row -> requireNonNull(row.dueAt)).min(Comparator.naturalOrder());
             return new Due(claims, next.map(this::until).orElse(null));
+        } finally {
+            database.unlock();
+        }
+    }
+
+    @Override
+    public Set<String> dueQueues(Set<String> queues, Duration within) {
+        database.lock();
+        try {
+            var soon = database.now().plus(within);
+            return rows.values().stream()
+                    .filter(row -> row.state == State.RETRY && row.isDue(soon) && queues.contains(row.queue()))
+                    .map(MemoryUnhandledRow::queue)
+                    .collect(Collectors.toSet());
         } finally {
             database.unlock();
         }

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings the messages of one queue back from the store when they are due. It claims up to twice the concurrency, or
- * fewer if they are large, and renews the claims until the messages have ended. Thread-safe.
+ * fewer if they are large, and renews the claims until the messages have ended. It polls the store, except while the
+ * {@link ReturnWatch} reports that nothing is due. Thread-safe.
  */
 public final class ReturnReader {
 
@@ -40,7 +42,7 @@ public final class ReturnReader {
     public static final Duration LEASE = Duration.ofSeconds(30);
 
     /** Other instances and people can make messages due at any time. */
-    private static final Duration LONGEST_SLEEP = Duration.ofSeconds(1);
+    static final Duration LONGEST_SLEEP = Duration.ofSeconds(1);
 
     /** Collects messages that become due meanwhile. A query for each would cost more than its handler. */
     private static final Duration SHORTEST_SLEEP = Duration.ofMillis(10);
@@ -72,6 +74,8 @@ public final class ReturnReader {
     private volatile boolean mayHaveMore;
     private volatile boolean lacksProbe;
     private volatile long nextLook;
+    private volatile long quietUntil;
+    private final AtomicBoolean expectsWork = new AtomicBoolean(); // overrules the watch, whose answer may be older
     private long renewed; // for the reading thread only
     private @Nullable Long recalled = 0L; // for the reading thread only; null when there are no more
     private final AtomicReference<@Nullable Duration> outageOver = new AtomicReference<>();
@@ -95,6 +99,7 @@ public final class ReturnReader {
         this.environment = environment;
         this.nextLook = environment.nanoTime();
         this.renewed = nextLook;
+        this.quietUntil = nextLook;
         gate.onClosed(outage -> {
             outageOver.set(outage);
             wake();
@@ -126,7 +131,28 @@ public final class ReturnReader {
 
     /** Looks for due messages at once. */
     void wake() {
+        expectsWork.set(true);
         task.wake();
+    }
+
+    String queue() {
+        return queue;
+    }
+
+    /** Leaves out the polls of this time, unless this instance makes a message due itself. */
+    void nothingIsDue(Duration trustedFor) {
+        quietUntil = environment.nanoTime() + trustedFor.toNanos();
+    }
+
+    /** Polls from now on, and at once if polls were left out. */
+    void somethingIsDue() {
+        boolean wasQuiet = isQuiet();
+        quietUntil = environment.nanoTime();
+        if (wasQuiet) wake();
+    }
+
+    private boolean isQuiet() {
+        return environment.nanoTime() - quietUntil < 0;
     }
 
     /** Takes over a claim that this instance made. */
@@ -165,9 +191,9 @@ public final class ReturnReader {
     /** Wakes the reader if a stored failure is due before the next look. */
     public void expect(Failure failure) {
         var after = failure.retryAfter();
-        if (after != null
-                && after.compareTo(LONGEST_SLEEP) < 0
-                && environment.nanoTime() + after.toNanos() - nextLook < 0) wake();
+        if (after == null || after.compareTo(LONGEST_SLEEP) >= 0) return;
+        expectsWork.set(true);
+        if (environment.nanoTime() + after.toNanos() - nextLook < 0) wake();
     }
 
     /** Gives back waiting messages. A waiting suspect would keep the suspects of all queues from running. */
@@ -201,7 +227,9 @@ public final class ReturnReader {
         // This look may miss a message that is stored meanwhile.
         nextLook = environment.nanoTime() + LONGEST_SLEEP.toNanos();
         var sleep = claim(receiver);
-        return recall() ? SHORTEST_SLEEP : sleep;
+        if (recall()) sleep = SHORTEST_SLEEP;
+        if (sleep.compareTo(LONGEST_SLEEP) < 0) expectsWork.set(true);
+        return sleep;
     }
 
     /**
@@ -252,6 +280,7 @@ public final class ReturnReader {
             mayHaveMore = true;
             return LONGEST_SLEEP;
         }
+        if (!expectsWork.getAndSet(false) && isQuiet() && gate.state() == State.CLOSED) return LONGEST_SLEEP;
         var due = claim(free, receiver);
         lacksProbe = due.claims().isEmpty() && gate.state() == State.HALF_OPEN;
         if (!due.claims().isEmpty()) return SHORTEST_SLEEP;
@@ -302,6 +331,7 @@ public final class ReturnReader {
         if (outage == null) return;
         try {
             int due = returns.retryNow(queue, outage.plus(BEFORE_IT_OPENED));
+            expectsWork.set(true);
             log.info("circuit breaker closed, queue={} retriedNow={}", queue, due);
         } catch (SQLException | RuntimeException | Error e) {
             outageOver.compareAndSet(null, outage);

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,16 @@ interface UnhandledContract {
 
         assertThat(due.claims()).isEmpty();
         assertThat(due.untilNext()).isBetween(Duration.ofMinutes(59), Duration.ofMinutes(61));
+    }
+
+    @Test
+    default void each_queue_with_a_message_that_is_due_soon_is_named() throws Exception {
+        store(UnhandledSteps.ofQueue("due", null, "m1"), Duration.ZERO);
+        store(UnhandledSteps.ofQueue("soon", null, "m2"), Duration.ofMinutes(10));
+        fixture().store().unhandled().messages().begin(UnhandledSteps.ofQueue("suspect", null, "m3"), AT_ONCE);
+
+        assertThat(returns().dueQueues(Set.of("due", "soon", "suspect", "empty"), Duration.ofMinutes(20)))
+                .contains("due", "soon", "suspect");
     }
 
     @Test
