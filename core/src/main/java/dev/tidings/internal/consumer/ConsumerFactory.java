@@ -21,6 +21,7 @@ import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.RawMessages;
 import dev.tidings.internal.consumer.intake.ReturnReader;
+import dev.tidings.internal.consumer.intake.ReturnWatch;
 import dev.tidings.internal.consumer.pipeline.AttemptReport;
 import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
@@ -28,6 +29,8 @@ import dev.tidings.internal.consumer.pipeline.HandlerRunner;
 import dev.tidings.internal.consumer.pipeline.Handlers;
 import dev.tidings.internal.monitoring.Listeners;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the consumer of each subscription and connects its parts. */
@@ -36,6 +39,7 @@ final class ConsumerFactory {
     private final Consumers.Parts parts;
     private final IdempotentReceiver.@Nullable Memory memory;
     private final IsolationGate isolation;
+    private final List<ReturnReader> returnReaders = new ArrayList<>();
 
     /** @param memory null without an inbox: messages are handled at least once */
     ConsumerFactory(Consumers.Parts parts, IdempotentReceiver.@Nullable Memory memory) {
@@ -59,6 +63,7 @@ final class ConsumerFactory {
         var returns = unhandled == null
                 ? null
                 : new ReturnReader(subscription, unhandled.returns(), reader, gates, environment);
+        if (returns != null) returnReaders.add(returns);
         var once = subscription.isOnce() ? memory : null;
         var receiver = new IdempotentReceiver(queue, subscription.isBlocking(), parts.unitOfWork(), once, unhandled);
         var postponement = unhandled == null || (subscription.isOrdered() && !subscription.isBlocking())
@@ -103,6 +108,13 @@ final class ConsumerFactory {
         if (once != null && batches == null && !subscription.isOrdered())
             receiver.lookAhead(new LookAhead(queue, consumer::waiting, environment));
         return consumer;
+    }
+
+    /** Returns the watch for the consumers that were built so far; null without a store. */
+    @Nullable
+    ReturnWatch returnWatch() {
+        var unhandled = parts.unhandled();
+        return unhandled == null ? null : new ReturnWatch(unhandled.returns(), returnReaders, parts.environment());
     }
 
     private HandlerCalls callsOf(String queue, @Nullable Duration timeout) {

@@ -7,6 +7,7 @@ import dev.tidings.Pauses;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
+import dev.tidings.internal.consumer.intake.ReturnWatch;
 import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
@@ -45,6 +46,7 @@ public final class Consumers {
     private final @Nullable Unhandled unhandled;
     private final @Nullable InboxKeeper keeper;
     private final @Nullable PauseWatch pauses;
+    private final @Nullable ReturnWatch retries;
 
     private Consumers(
             Environment environment,
@@ -52,13 +54,15 @@ public final class Consumers {
             List<QueueConsumer> consumers,
             @Nullable Unhandled unhandled,
             @Nullable InboxKeeper keeper,
-            @Nullable PauseWatch pauses) {
+            @Nullable PauseWatch pauses,
+            @Nullable ReturnWatch retries) {
         this.environment = environment;
         this.subscriptions = subscriptions;
         this.consumers = consumers;
         this.unhandled = unhandled;
         this.keeper = keeper;
         this.pauses = pauses;
+        this.retries = retries;
     }
 
     /**
@@ -110,7 +114,8 @@ public final class Consumers {
                 consumers,
                 parts.unhandled(),
                 memory == null ? null : memory.keeper(),
-                watchOf(consumers, parts));
+                watchOf(consumers, parts),
+                factory.returnWatch());
     }
 
     private static @Nullable PauseWatch watchOf(List<QueueConsumer> consumers, Parts parts) {
@@ -158,6 +163,7 @@ public final class Consumers {
     public void start() {
         if (keeper != null && !consumers.isEmpty()) keeper.start();
         if (pauses != null && !consumers.isEmpty()) pauses.start();
+        if (retries != null) retries.start();
         consumers.forEach(QueueConsumer::start);
     }
 
@@ -172,6 +178,7 @@ public final class Consumers {
         var unbegun = new ArrayList<Claimed>();
         var givenBack = new CountDownLatch(1);
         var steps = new ArrayList<Runnable>();
+        if (retries != null) steps.add(retries::stop);
         for (var consumer : consumers) steps.add(() -> consumer.stopFetching(unbegun));
         steps.add(() -> giveBack(unbegun, givenBack));
         for (var consumer : consumers) steps.add(() -> consumer.awaitHandlers(until(deadline)));
