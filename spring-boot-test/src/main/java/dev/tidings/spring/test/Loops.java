@@ -27,7 +27,10 @@ final class Loops implements Environment {
     /** Precedes the name of a projection. */
     static final String PROJECTION = "tidings-projection-";
 
-    private static final Set<String> SINGLE = Set.of(SCHEDULE, SAGAS, PAUSES);
+    /** Tells the loops of the queues whether to look. */
+    private static final String RETRIES = "tidings-retries";
+
+    private static final Set<String> SINGLE = Set.of(SCHEDULE, SAGAS, PAUSES, RETRIES);
     private static final Duration LEAP = Duration.ofHours(1);
 
     /**
@@ -47,6 +50,7 @@ final class Loops implements Environment {
 
     /** Ends the sleep of the loops whose names begin like this, or skips their next sleep. */
     void wake(String name) {
+        if (name.endsWith(RETURNS)) wake(RETRIES);
         sleeps.forEach((loop, sleep) -> {
             if (!loop.startsWith(name)) return;
             woken.add(loop);

@@ -33,6 +33,12 @@ final class Ports implements PortCalls.Mishaps, Wiring {
         return List.copyOf(called.getOrDefault(port, List.of()));
     }
 
+    Map<String, Integer> calls() {
+        var counts = new HashMap<String, Integer>();
+        called.forEach((port, times) -> counts.put(port, times.size()));
+        return counts;
+    }
+
     void refuse(String port, String state) {
         refused.put(port, state);
     }

@@ -130,6 +130,11 @@ final class Stage {
         return ports.called(port);
     }
 
+    /** Returns the number of calls of each method so far. */
+    Map<String, Integer> calls() {
+        return ports.calls();
+    }
+
     /** Makes these calls fail from now on, as if the database did not answer. */
     void silence(String port) {
         refuse(port, "08006");
