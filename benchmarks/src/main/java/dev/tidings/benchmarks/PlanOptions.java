@@ -30,7 +30,7 @@ final class PlanOptions {
             names = "--seconds",
             paramLabel = "N",
             description = "Time for one contender in one round; default 5. It is 10 for outbox, once, retry,"
-                    + " half-fails, saga and outbox-latency, 3 for event-cases, 20 for console and 60 for bystanders."
+                    + " half-fails, saga and outbox-latency, 3 for event-cases and size, 20 for console and 60 for bystanders."
                     + " With --goals, it is 3.")
     private @Nullable Double seconds;
 
@@ -45,7 +45,8 @@ final class PlanOptions {
             names = "--backlog",
             paramLabel = "N",
             defaultValue = "" + BenchPlan.USUAL_BACKLOG,
-            description = "Waiting messages in the scenarios backlog and drain; default ${DEFAULT-VALUE}.")
+            description = "Waiting messages in the scenarios backlog and drain, and open sagas in size;"
+                    + " default ${DEFAULT-VALUE}.")
     private int backlog;
 
     @Option(

@@ -22,6 +22,7 @@ import dev.tidings.benchmarks.scenario.Publish;
 import dev.tidings.benchmarks.scenario.Retry;
 import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Scenario;
+import dev.tidings.benchmarks.scenario.Size;
 import dev.tidings.benchmarks.scenario.Startup;
 import dev.tidings.benchmarks.scenario.Waiting;
 import dev.tidings.benchmarks.scenario.WaitingOnce;
@@ -59,6 +60,7 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new Drain(),
             new HeldSnapshot(),
             new Bystanders(),
+            new Size(),
             new ConsoleCost());
 
     /**

@@ -42,7 +42,7 @@ class BenchTest {
         var scenarios = """
             publish consume both latency waiting startup pieces outbox once events event-cases event-handling
             event-growth monitoring retry half-fails saga waiting-once outbox-latency backlog drain held-snapshot
-            bystanders console commit-to-effect""";
+            bystanders size console commit-to-effect""";
 
         assertThat(command.getCommandSpec().optionsMap())
                 .containsKeys(

@@ -15,6 +15,7 @@ import dev.tidings.benchmarks.scenario.Once;
 import dev.tidings.benchmarks.scenario.OutboxLatency;
 import dev.tidings.benchmarks.scenario.OutboxRate;
 import dev.tidings.benchmarks.scenario.SagaTime;
+import dev.tidings.benchmarks.scenario.Size;
 import dev.tidings.benchmarks.scenario.WaitingOnce;
 import java.time.Duration;
 import java.util.List;
@@ -146,6 +147,20 @@ class ShortDatabaseRunTest {
         assertThat(outcomes.getLast().explanation()).contains("-Xmx128m", "MB of heap");
         assertThat(rounds(outcomes.getLast()))
                 .allSatisfy(round -> assertThat(round.messages()).isPositive());
+    }
+
+    /** The scenario fails if an instance ends, or if a saga that SQL has inserted does not complete. */
+    @Test
+    void instances_handle_messages_and_continue_inserted_sagas() throws Exception {
+        var outcomes = new Size(3, 2).run(new BenchPlan(0.2, 1, 1_000, 1).warmedAtMost(0));
+
+        assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
+            assertThat(contenders(outcome)).containsExactly("usual", "large");
+            assertThat(rounds(outcome))
+                    .allSatisfy(round -> assertThat(round.messages()).isPositive());
+        });
+        assertThat(outcomes.getFirst().series().getLast().settings())
+                .contains("queues 3, instances 2, open sagas 1,000", "statements a second", "MB");
     }
 
     private static ScenarioResult only(List<ScenarioResult> outcomes) {

@@ -1,0 +1,178 @@
+package dev.tidings.benchmarks.contender;
+
+import static dev.tidings.saga.Outcome.proceed;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.benchmarks.contender.OrderSaga.Charge;
+import dev.tidings.benchmarks.contender.OrderSaga.Completed;
+import dev.tidings.benchmarks.contender.OrderSaga.Confirm;
+import dev.tidings.benchmarks.contender.OrderSaga.Placed;
+import dev.tidings.benchmarks.contender.OrderSaga.Refund;
+import dev.tidings.benchmarks.contender.OrderSaga.Release;
+import dev.tidings.benchmarks.contender.OrderSaga.Reserve;
+import dev.tidings.benchmarks.contender.OrderSaga.State;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.micrometer.TidingsMetrics;
+import dev.tidings.postgres.PostgresStore;
+import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.saga.Saga;
+import dev.tidings.spi.monitoring.Sample;
+import dev.tidings.spi.monitoring.TidingsListener;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.atomic.LongAdder;
+import javax.sql.DataSource;
+
+/**
+ * One instance of a service with many queues and a saga. Tidings and the pool have their default settings, and metrics
+ * are on. As a program, it reads its settings from standard input, starts, and prints a line. It answers each further
+ * line, a {@link Figure}, with a number, and ends with its input.
+ */
+public final class SizedService {
+
+    /** The time for which a saga waits for its first reply, so that open sagas stay open. */
+    private static final Duration LONG_WAIT = Duration.ofDays(1);
+
+    private final LongAdder messages = new LongAdder();
+    private final LongAdder orders = new LongAdder();
+    private final LongAdder silences = new LongAdder();
+    private final CountedStatements statements = new CountedStatements();
+
+    /** The questions that an instance answers. Counts begin at its start. */
+    public enum Figure {
+        MESSAGES,
+        ORDERS,
+        STATEMENTS,
+        /** Samples that reported a database without an answer. */
+        SILENCES,
+        /** Bytes in use after a full collection. */
+        HEAP,
+        PLATFORM_THREADS
+    }
+
+    private SizedService() {}
+
+    public static String queue(int number) {
+        return "size." + number;
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        var answers = System.out;
+        System.setOut(System.err); // other output must not be mistaken for an answer
+        var input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        var place = Place.of(new String[] {"", input.readLine(), input.readLine(), input.readLine(), input.readLine()});
+        var schema = input.readLine();
+        int queues = Integer.parseInt(input.readLine());
+        var service = new SizedService();
+        try (var pool = defaultPool(place);
+                var tidings = service.build(place, pool, schema, queues)) {
+            tidings.start();
+            answers.println(0);
+            for (var line = input.readLine(); line != null; line = input.readLine())
+                answers.println(service.read(Figure.valueOf(line)));
+        }
+        System.exit(0);
+    }
+
+    /** Declares the queues of the participants, and returns a running instance that has only the saga. */
+    public static Tidings withoutParticipants(Place place, DataSource pool, String schema) {
+        var participants = application(place, pool, schema);
+        OrderSaga.participants(new Accounts()).forEach(participants::subscribe);
+        try (var declaring = participants.build()) {
+            declaring.start();
+        }
+        var tidings = application(place, pool, schema).saga(definition()).build();
+        tidings.start();
+        return tidings;
+    }
+
+    /** Returns the event that starts a saga. */
+    public static Record placed(UUID order) {
+        return new Placed(order, Orders.PRODUCT, 1);
+    }
+
+    private static HikariDataSource defaultPool(Place place) {
+        var pool = new HikariDataSource();
+        pool.setJdbcUrl(place.jdbcUrl());
+        pool.setUsername(place.user());
+        pool.setPassword(place.password());
+        return pool;
+    }
+
+    private static Tidings.Builder application(Place place, DataSource pool, String schema) {
+        return Tidings.builder()
+                .source("urn:tidings:benchmarks:size")
+                .broker(RabbitBroker.builder(place.broker()).build())
+                .format(CloudEventsJson.format())
+                .store(PostgresStore.of(pool, schema))
+                .types(Placed.class);
+    }
+
+    private Tidings build(Place place, DataSource pool, String schema, int queues) {
+        var accounts = new Accounts();
+        var application = application(place, statements.on(pool), schema)
+                .listener(TidingsMetrics.of(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)))
+                .listener(new TidingsListener() {
+                    @Override
+                    public void sampled(Sample sample) {
+                        if (sample.troubles().stream()
+                                .anyMatch(each -> each.code().equals("database-silent"))) silences.increment();
+                    }
+                })
+                .saga(definition())
+                .subscribe(Subscription.of("order.ends")
+                        .atLeastOnce()
+                        .on(Completed.class, (message, tx) -> orders.increment()));
+        OrderSaga.participants(accounts).forEach(application::subscribe);
+        for (int i = 0; i < queues; i++)
+            application.subscribe(Subscription.of(queue(i)).on(Measured.class, (message, tx) -> {
+                accounts.change(tx.connection());
+                messages.increment();
+            }));
+        return application.build();
+    }
+
+    /** The steps of {@link OrderSaga}, with a long wait for the first one. */
+    private static Saga<State> definition() {
+        return Saga.named("order", 1, State.class)
+                .startedBy(Placed.class, Placed::orderId, State::of)
+                .step(
+                        "stock",
+                        Reserve.class,
+                        s -> new Reserve(s.orderId(), s.product(), s.quantity()),
+                        step -> step.timeout(LONG_WAIT).compensation(Release.class, s -> new Release(s.orderId())))
+                .step(
+                        "payment",
+                        Charge.class,
+                        s -> new Charge(s.orderId(), s.quantity()),
+                        step -> step.onReply((s, reply) -> proceed(s.paid(reply.charge())))
+                                .compensation(Refund.class, s -> new Refund(s.orderId())))
+                .step("delivery", Confirm.class, s -> new Confirm(s.orderId()), step -> step.irreversible())
+                .completedBy(Completed.class, s -> new Completed(s.orderId(), s.charge()));
+    }
+
+    private long read(Figure figure) {
+        return switch (figure) {
+            case MESSAGES -> messages.sum();
+            case ORDERS -> orders.sum();
+            case STATEMENTS -> statements.count();
+            case SILENCES -> silences.sum();
+            case HEAP -> liveHeap();
+            case PLATFORM_THREADS -> ManagementFactory.getThreadMXBean().getThreadCount();
+        };
+    }
+
+    private static long liveHeap() {
+        var memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
+    }
+}

@@ -1,0 +1,118 @@
+package dev.tidings.benchmarks.scenario;
+
+import dev.tidings.benchmarks.contender.BenchException;
+import dev.tidings.benchmarks.contender.Place;
+import dev.tidings.benchmarks.contender.SizedService;
+import dev.tidings.benchmarks.contender.SizedService.Figure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Instances of {@link SizedService}, each in a JVM of its own, which ends if its heap overflows. Not thread-safe. */
+final class Fleet implements AutoCloseable {
+
+    static final String HEAP = "-Xmx256m";
+
+    private final String settings;
+    private final List<Process> instances = new ArrayList<>();
+
+    Fleet(Place place, String schema, int queues) {
+        this.settings = String.join(
+                "\n",
+                place.broker().toString(),
+                place.jdbcUrl(),
+                place.user(),
+                place.password(),
+                schema,
+                String.valueOf(queues));
+    }
+
+    /** Starts one more instance, and returns the seconds from the launch of its JVM to the end of its start. */
+    double grow() throws IOException {
+        long began = System.nanoTime();
+        var instance = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        HEAP,
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-XX:+DisplayVMOutputToStderr",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        SizedService.class.getName())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        instances.add(instance);
+        tell(instance, settings);
+        answerOf(instance);
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    int size() {
+        return instances.size();
+    }
+
+    long sum(Figure figure) {
+        return each(figure).sum();
+    }
+
+    long most(Figure figure) {
+        return each(figure).max().orElseThrow();
+    }
+
+    long cpuNanos() {
+        return cpuOf(instances.stream().map(Process::toHandle));
+    }
+
+    static long cpuOf(Stream<ProcessHandle> processes) {
+        return processes
+                .mapToLong(each ->
+                        each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
+                .sum();
+    }
+
+    private LongStream each(Figure figure) {
+        for (var instance : instances) tell(instance, figure.name());
+        return instances.stream().mapToLong(Fleet::answerOf);
+    }
+
+    private static void tell(Process instance, String lines) {
+        try {
+            var input = instance.outputWriter();
+            input.write(lines + "\n");
+            input.flush();
+        } catch (IOException e) {
+            throw ended();
+        }
+    }
+
+    private static long answerOf(Process instance) {
+        try {
+            var answer = instance.inputReader().readLine();
+            if (answer == null) throw ended();
+            return Long.parseLong(answer);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static BenchException ended() {
+        return new BenchException("An instance has ended; see its output above.");
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            for (var instance : instances) instance.getOutputStream().close();
+            for (var instance : instances) instance.waitFor(10, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            instances.forEach(Process::destroyForcibly);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package dev.tidings.benchmarks.scenario;
+
+import dev.tidings.Subscription;
+import dev.tidings.benchmarks.contender.SizedService;
+import dev.tidings.benchmarks.contender.SizedService.Figure;
+import dev.tidings.benchmarks.report.ScenarioResult;
+import dev.tidings.benchmarks.report.Series;
+import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.LongAccumulator;
+
+/**
+ * Measures one service at its usual size, and at ten times that. The sizes run one after the other, each on a new
+ * broker, because the idle work of one would count for the other.
+ */
+public final class Size implements Scenario {
+
+    private static final String USUAL = "usual";
+    private static final String LARGE = "large";
+
+    /** Fills the prefetch of each queue, so that an instance holds as many messages as it can. */
+    private static final int BACKLOG_OF_A_QUEUE = 2 * Subscription.DEFAULT_CONCURRENCY;
+
+    private static final int MOST_WARM_UP = 4;
+
+    /** Two samples of each instance. */
+    private static final double IDLE_SECONDS = 20;
+
+    private static final double MEGABYTE = 1 << 20;
+
+    private final int queues;
+    private final int instances;
+
+    public Size() {
+        this(200, 8);
+    }
+
+    /** Sets the large size. The usual one has a tenth of its queues, one instance, and a thousandth of its sagas. */
+    public Size(int queues, int instances) {
+        this.queues = queues;
+        this.instances = instances;
+    }
+
+    private record Scale(String name, int queues, int instances, int sagas) {}
+
+    private record Rates(Series messages, Series orders) {}
+
+    @Override
+    public String name() {
+        return "size";
+    }
+
+    @Override
+    public String description() {
+        return "200 queues, 8 instances and a million open sagas, beside 20 queues and one instance; some minutes";
+    }
+
+    @Override
+    public double usualSeconds() {
+        return 3;
+    }
+
+    @Override
+    public List<ScenarioResult> run(BenchPlan plan) throws Exception {
+        try (var database = DatabaseStage.open(plan)) {
+            var usual = measure(
+                    new Scale(USUAL, Math.ceilDiv(queues, 10), 1, Math.ceilDiv(plan.backlog(), 1_000)), plan, database);
+            var large = measure(new Scale(LARGE, queues, instances, plan.backlog()), plan, database);
+            return List.of(
+                    ScenarioResult.ofRates(
+                            name() + " messages",
+                            "inbox and one update a message, spread over all queues, at most "
+                                    + FleetLoad.MESSAGES_UNDER_WAY + " under way; default settings and pool, metrics, "
+                                    + Fleet.HEAP + "; CPU is that of the instances. " + database.settings(),
+                            USUAL,
+                            List.of(usual.messages(), large.messages())),
+                    ScenarioResult.ofRates(
+                            name() + " sagas",
+                            "new orders of three steps beside the open ones, at most " + FleetLoad.ORDERS_UNDER_WAY
+                                    + " under way. A message is a completed order.",
+                            USUAL,
+                            List.of(usual.orders(), large.orders())));
+        }
+    }
+
+    private Rates measure(Scale scale, BenchPlan plan, DatabaseStage database) throws Exception {
+        var schema = "size_" + scale.name();
+        database.migrate(schema);
+        var sagas = new OpenSagas(database, schema);
+        var notes = new ArrayList<String>();
+        try (var stage = Stage.open();
+                var fleet = new Fleet(database.place(stage.uri()), schema, scale.queues());
+                var load = new FleetLoad(stage.uri(), fleet, scale.queues())) {
+            sagas.insert(database.place(stage.uri()), scale.sagas());
+            note(
+                    notes,
+                    "queues %d, instances %d, open sagas %,d in %.0f MB",
+                    scale.queues(),
+                    scale.instances(),
+                    scale.sagas(),
+                    sagas.bytes() / MEGABYTE);
+            for (int i = 0; i < scale.queues(); i++) stage.declare(SizedService.queue(i));
+            var beforeInstances = database.text("select clock_timestamp()");
+            startOnFullQueues(scale, fleet, load, notes);
+            while (fleet.size() < scale.instances()) {
+                double seconds = fleet.grow();
+                if (fleet.size() == scale.instances()) note(notes, "the last instance starts in %.1f s", seconds);
+            }
+            load.await(Figure.ORDERS, 1 + sagas.continueSome(scale.sagas()), 100, () -> {});
+            note(
+                    notes,
+                    "idle: %.0f MB of heap and %d platform threads in an instance, %s connections in all; %s",
+                    fleet.most(Figure.HEAP) / MEGABYTE,
+                    fleet.most(Figure.PLATFORM_THREADS),
+                    database.text("select count(*) from pg_stat_activity where backend_type = 'client backend'"
+                            + " and datname = current_database() and backend_start > '" + beforeInstances + "'"),
+                    IdleCost.during(Math.min(IDLE_SECONDS, 7 * plan.seconds()), fleet, database));
+            var messages = rounds(scale, plan, () -> load.messages(plan.seconds()));
+            var orders = rounds(scale, plan, () -> load.orders(plan.seconds()));
+            note(
+                    notes,
+                    "at the end: %.0f MB of heap; %d samples have reported a silent database",
+                    fleet.most(Figure.HEAP) / MEGABYTE,
+                    fleet.sum(Figure.SILENCES));
+            return new Rates(new Series(scale.name(), String.join("\n  ", notes), messages.rounds()), orders);
+        }
+    }
+
+    /** The worst case for heap and pool: one instance alone, and each of its handlers has a message. */
+    private void startOnFullQueues(Scale scale, Fleet fleet, FleetLoad load, List<String> notes) throws Exception {
+        load.fill(BACKLOG_OF_A_QUEUE);
+        int backlog = BACKLOG_OF_A_QUEUE * scale.queues();
+        double seconds = fleet.grow();
+        var heap = new LongAccumulator(Math::max, fleet.most(Figure.HEAP));
+        load.await(Figure.MESSAGES, backlog, 1_000, () -> heap.accumulate(fleet.most(Figure.HEAP)));
+        note(
+                notes,
+                "the first instance starts in %.1f s on %,d waiting messages, and has up to %.0f MB of heap after a"
+                        + " collection",
+                seconds,
+                backlog,
+                heap.get() / MEGABYTE);
+    }
+
+    private Series rounds(Scale scale, BenchPlan plan, Rounds.Turn turn) throws Exception {
+        return Rounds.fullyWarmed(this, plan.warmedAtMost(Math.min(plan.mostWarmUp(), MOST_WARM_UP)))
+                .of(List.of(new Competitor(scale.name(), "", turn)))
+                .getFirst();
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+    private void note(List<String> notes, String format, Object... figures) {
+        notes.add(String.format(Locale.ROOT, format, figures));
+        ProgressLine.tell(this, notes.getLast());
+    }
+}
