@@ -8,8 +8,7 @@ import java.util.List;
  * Streams of events. A stream holds the history of one thing, such as an order, and its state follows from the events.
  * Events never change. Thread-safe.
  *
- * <p>Events are records with {@link dev.tidings.EventType} that the application has registered. You append them in a
- * transaction of your own. An append publishes nothing: to tell other services, publish the event in the same
+ * <p>Events are records with {@link dev.tidings.EventType} that the application has registered. An append publishes nothing: to tell other services, publish the event in the same
  * transaction.
  */
 public interface EventStore {
@@ -25,7 +24,23 @@ public interface EventStore {
     long append(Transaction tx, StreamId stream, ExpectedVersion expected, List<? extends Record> events);
 
     /**
-     * Appends events as {@link #append} does, but only once for each append id. A repeated call stores nothing, and
+     * Appends events to a stream, all or none, and commits them. With PostgreSQL this takes one round trip instead of
+     * two, unless an event has personal data. Inside a transaction of Spring, it joins that transaction instead.
+     *
+     * @param events 1 to 1,000, each with at most 1,048,576 characters of data
+     * @return the version of the stream after the last event
+     * @throws StreamConflictException if the stream has another version than expected; nothing was appended
+     * @throws dev.tidings.UnconfirmedException if the database did not answer, so that the events may be stored. With
+     *     an exact version, a second call cannot store them twice
+     * @throws IllegalStateException in a handler, or in other work that has a {@link Transaction}: pass that one
+     * @throws UnsupportedOperationException by default; the event store of Tidings supports it
+     */
+    default long append(StreamId stream, ExpectedVersion expected, List<? extends Record> events) {
+        throw new UnsupportedOperationException(getClass().getName() + " appends only in a given transaction");
+    }
+
+    /**
+     * Appends events as {@link #append(Transaction, StreamId, ExpectedVersion, List) append} does, but only once for each append id. A repeated call stores nothing, and
      * returns the version from the first call.
      *
      * @param appendId 1 to 255 characters, unique in the stream, such as the id of a request
@@ -92,7 +107,7 @@ public interface EventStore {
      * Waits until a projection has applied an event, so that you can read your own write. Call it after the commit.
      *
      * @param projection the name with the version, such as {@code customer-orders.v2}
-     * @param version the version that {@link #append} returned
+     * @param version the version that {@code append} returned
      * @return false if the projection has not applied the event in time, for example because its stream is parked
      */
     boolean awaitApplied(String projection, StreamId stream, long version, Duration atMost) throws InterruptedException;

@@ -103,6 +103,19 @@ class EventSourcingTest {
     }
 
     @Test
+    void an_append_without_a_transaction_commits_by_itself() {
+        var tidings = application();
+        var stream = StreamId.of("wallet", "ada");
+
+        // snippet: append-alone
+        long version = tidings.events().append(stream, ExpectedVersion.noStream(), List.of(new Charged("ada", 500)));
+        // end
+
+        assertThat(version).isEqualTo(1);
+        assertThat(data(tidings, "ada")).containsExactly(new Charged("ada", 500));
+    }
+
+    @Test
     void an_event_that_nobody_could_read_is_refused() {
         var tidings = application();
 

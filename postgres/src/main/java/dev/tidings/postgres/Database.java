@@ -57,16 +57,25 @@ final class Database {
 
     /** Runs one statement in a transaction of its own. */
     <R extends @Nullable Object> R call(Work<R> work) throws SQLException {
+        return call(work, timeout);
+    }
+
+    private <R extends @Nullable Object> R call(Work<R> work, Duration first) throws SQLException {
         Work<R> alone =
                 connection -> beginsReadCommitted(connection) ? work.with(connection) : transact(connection, work);
         try (var connection = connect()) {
-            return timeouts.within(work.getClass(), timeout, connection, open -> autoCommitting(open, alone));
+            return timeouts.within(work.getClass(), first, connection, open -> autoCommitting(open, alone));
         }
     }
 
     /** Runs one statement as {@link #call} does, but throws no checked exception. */
     <R extends @Nullable Object> R ask(Work<R> work) {
         return DatabaseOutage.ask(() -> call(work));
+    }
+
+    /** Does the same for a statement that waits for transactions of the application, however long they work. */
+    <R extends @Nullable Object> R askPatiently(Work<R> work) {
+        return DatabaseOutage.ask(() -> call(work, NetworkTimeouts.LONGEST));
     }
 
     /** Runs all statements in one transaction. */

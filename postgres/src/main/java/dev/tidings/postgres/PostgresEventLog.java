@@ -106,6 +106,12 @@ final class PostgresEventLog implements EventLog {
         }
     }
 
+    /** Needs no commit of its own, because only the last statement of an append writes events. */
+    @Override
+    public Appended appendAndCommit(Append append) {
+        return database.askPatiently(connection -> append(connection, append));
+    }
+
     /** @return the new version; 0 if the stream has another version, or if another transaction has just created it */
     private long appendOne(Connection transaction, Append append) throws SQLException {
         try (var statement = transaction.prepareStatement(appendOne)) {

@@ -230,7 +230,16 @@ public final class Assembly {
         var projections = blueprint.application().projections();
         if (store != null)
             return EventEngine.of(
-                    store, projections, new EventEngine.Parts(source, types, format, unitOfWork, watch, environment));
+                    store,
+                    projections,
+                    new EventEngine.Parts(
+                            source,
+                            types,
+                            format,
+                            unitOfWork,
+                            blueprint.ports().chosenTransactions(),
+                            watch,
+                            environment));
         if (!projections.isEmpty()) throw needsStore("A projection");
         return null;
     }

@@ -60,6 +60,11 @@ final class EventCodec {
         return events.stream().map(event -> write(event, correlation, writing)).toList();
     }
 
+    /** Returns the contents of events that begin a new chain, and have no personal data. */
+    List<EventContent> write(List<? extends Record> events) {
+        return events.stream().map(event -> write(event, null, format)).toList();
+    }
+
     private EventContent write(Record event, @Nullable Correlation correlation, MessageFormat writing) {
         var type = types.typeOf(event.getClass());
         var data = writing.encodeData(event);

@@ -9,6 +9,7 @@ import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
@@ -39,6 +40,7 @@ public final class EventEngine {
             MessageTypes types,
             KeyedFormat format,
             UnitOfWork work,
+            Transactions transactions,
             HandlerWatch watch,
             Environment environment) {}
 
@@ -46,15 +48,16 @@ public final class EventEngine {
             Store store,
             Collection<Projection> projections,
             String owner,
-            KeyedFormat format,
+            Parts application,
             ProjectionRunner.Parts parts) {
         this.events = new EventJournal(new EventJournal.Parts(
                 store,
                 parts.codec(),
-                format,
+                application.format(),
                 parts.work(),
                 parts.environment(),
                 this::define,
+                () -> application.transactions().isActive() || !areDefined(),
                 () -> runners.forEach(ProjectionRunner::expectEvents)));
         this.work = parts.work();
         this.environment = parts.environment();
@@ -85,7 +88,7 @@ public final class EventEngine {
                 store,
                 projections,
                 owner,
-                parts.format(),
+                parts,
                 new ProjectionRunner.Parts(
                         store.events(),
                         store.projectionLog(),
@@ -132,6 +135,11 @@ public final class EventEngine {
             return runners;
         });
         runners.forEach(ProjectionRunner::defined);
+    }
+
+    private boolean areDefined() {
+        for (var runner : runners) if (!runner.isDefined()) return false;
+        return true;
     }
 
     private void define(Connection transaction) throws SQLException {

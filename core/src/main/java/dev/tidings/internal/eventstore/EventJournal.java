@@ -2,6 +2,7 @@ package dev.tidings.internal.eventstore;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.StoreException;
 import dev.tidings.Transaction;
 import dev.tidings.eventstore.Boundary;
 import dev.tidings.eventstore.Decider;
@@ -18,6 +19,7 @@ import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
+import dev.tidings.spi.PersonalComponent;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.EventLog.Append;
 import dev.tidings.spi.store.EventLog.Appended;
@@ -30,6 +32,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The event store of an application. Thread-safe. */
@@ -53,7 +56,8 @@ final class EventJournal implements EventStore {
      * The parts that the event store uses.
      *
      * @param before called before each append, in its transaction
-     * @param after called after each append, before its commit
+     * @param needsTransaction whether {@code before} has work to do, or a framework has begun a transaction
+     * @param after called after each append, usually before its commit
      */
     record Parts(
             Store store,
@@ -62,6 +66,7 @@ final class EventJournal implements EventStore {
             UnitOfWork work,
             Environment environment,
             BeforeAppend before,
+            BooleanSupplier needsTransaction,
             Runnable after) {}
 
     /** Work in the transaction of an append. */
@@ -83,6 +88,31 @@ final class EventJournal implements EventStore {
     }
 
     @Override
+    public long append(StreamId stream, ExpectedVersion expected, List<? extends Record> events) {
+        if (UsedKeys.isWorkRunning())
+            throw new IllegalStateException("An append to " + stream + " without a transaction is refused in a handler"
+                    + " or a transaction, because a rollback might not undo it. Call append(tx, …).");
+        requireCount(stream, events);
+        boolean needsKeys = events.stream().anyMatch(event -> PersonalComponent.isIn(event.getClass()));
+        if (needsKeys || parts.needsTransaction().getAsBoolean())
+            return version(inTransaction(tx -> store(null, tx, stream, expected, events)), stream, expected);
+        var append = new Append(null, stream, expected, codec.write(events));
+        var result = log.appendAndCommit(append);
+        return version(result != null ? result : inTransaction(tx -> store(tx, append)), stream, expected);
+    }
+
+    /** The work returns a conflict instead of throwing it, so that a joined transaction can go on. */
+    private Appended inTransaction(UnitOfWork.Work<Appended> work) {
+        try {
+            return parts.work().call(null, work);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new StoreException("the database refused an append", e);
+        }
+    }
+
+    @Override
     public long appendOnce(
             String appendId, Transaction tx, StreamId stream, ExpectedVersion expected, List<? extends Record> events) {
         requireNonNull(appendId, "appendId");
@@ -100,14 +130,33 @@ final class EventJournal implements EventStore {
             StreamId stream,
             ExpectedVersion expected,
             List<? extends Record> events) {
+        requireCount(stream, events);
+        return version(store(id, tx, stream, expected, events), stream, expected);
+    }
+
+    private static void requireCount(StreamId stream, List<? extends Record> events) {
         if (events.isEmpty() || events.size() > MOST_EVENTS)
             throw new IllegalArgumentException(
                     "An append to " + stream + " has 1 to " + MOST_EVENTS + " events, not " + events.size() + ".");
-        var contents = UsedKeys.in(tx, () -> codec.write(events, tx));
-        var result = DatabaseOutage.ask(() -> {
+    }
+
+    private Appended store(
+            @Nullable String id,
+            Transaction tx,
+            StreamId stream,
+            ExpectedVersion expected,
+            List<? extends Record> events) {
+        return store(tx, new Append(id, stream, expected, UsedKeys.in(tx, () -> codec.write(events, tx))));
+    }
+
+    private Appended store(Transaction tx, Append append) {
+        return DatabaseOutage.ask(() -> {
             parts.before().run(tx.connection());
-            return log.append(tx.connection(), new Append(id, stream, expected, contents));
+            return log.append(tx.connection(), append);
         });
+    }
+
+    private long version(Appended result, StreamId stream, ExpectedVersion expected) {
         return switch (result) {
             case Appended.Stored(var version) -> {
                 parts.after().run();

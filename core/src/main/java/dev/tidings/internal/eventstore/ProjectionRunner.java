@@ -123,6 +123,10 @@ final class ProjectionRunner {
         shardLease.defined();
     }
 
+    boolean isDefined() {
+        return shardLease.isDefined();
+    }
+
     void start() {
         task.start();
     }

@@ -68,6 +68,10 @@ final class ShardLease {
         if (!isDefined) log.define(transaction, shard.projection(), owner.types());
     }
 
+    boolean isDefined() {
+        return isDefined;
+    }
+
     void defined() {
         isDefined = true;
     }

@@ -41,6 +41,16 @@ public interface EventLog {
     Appended append(Connection transaction, Append append) throws SQLException;
 
     /**
+     * Appends events as {@link #append} does, in a transaction of their own.
+     *
+     * @return null if the store has no faster way than an ordinary transaction; it has then stored nothing. Default null
+     * @throws dev.tidings.UnconfirmedException if the events may be stored
+     */
+    default @Nullable Appended appendAndCommit(Append append) {
+        return null;
+    }
+
+    /**
      * Returns a page of a stream by version, as this connection sees them.
      *
      * @param after a version; 0 for the first page

@@ -1,0 +1,49 @@
+package dev.tidings.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tidings.eventstore.EventStore;
+import dev.tidings.eventstore.ExpectedVersion;
+import dev.tidings.eventstore.StreamConflictException;
+import dev.tidings.eventstore.StreamId;
+import dev.tidings.spring.Fleet.ShipSighted;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+class AppendAloneTest {
+
+    private static final StreamId ARGO = StreamId.of("ship", "Argo");
+    private static final List<ShipSighted> SIGHTED = List.of(ShipSighted.called("Argo"));
+
+    @RegisterExtension
+    static final Database database = new Database();
+
+    @RegisterExtension
+    final Harbour harbour = new Harbour();
+
+    @Test
+    void an_append_without_a_transaction_joins_that_of_spring() {
+        database.under(harbour.application(), 4).run(context -> {
+            var events = context.getBean(EventStore.class);
+            var transactions = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+
+            transactions.executeWithoutResult(status -> {
+                events.append(ARGO, ExpectedVersion.noStream(), SIGHTED);
+                status.setRollbackOnly();
+            });
+            assertThat(events.read(ARGO, 0, 10)).isEmpty();
+
+            transactions.executeWithoutResult(status -> {
+                events.append(ARGO, ExpectedVersion.noStream(), SIGHTED);
+                assertThatThrownBy(() -> events.append(ARGO, ExpectedVersion.noStream(), SIGHTED))
+                        .isInstanceOf(StreamConflictException.class);
+            });
+            assertThat(events.append(ARGO, ExpectedVersion.exactly(1), SIGHTED)).isEqualTo(2);
+            assertThat(events.read(ARGO, 0, 10)).hasSize(2);
+        });
+    }
+}
