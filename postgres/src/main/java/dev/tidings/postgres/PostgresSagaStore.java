@@ -86,6 +86,7 @@ final class PostgresSagaStore implements SagaStore {
     private final String unended;
     private final Map<Set<Definition>, DueFloor> floors = new ConcurrentHashMap<>();
     private final String samples;
+    private final SagaTimerRows timers;
 
     PostgresSagaStore(Database database, Schema schema) {
         this.database = database;
@@ -99,6 +100,7 @@ final class PostgresSagaStore implements SagaStore {
         this.putOff = schema.in(PUT_OFF);
         this.unended = schema.in(UNENDED);
         this.samples = schema.in(SAMPLES);
+        this.timers = new SagaTimerRows(schema);
     }
 
     @Override
@@ -243,6 +245,22 @@ final class PostgresSagaStore implements SagaStore {
             statement.setString(2, messageId);
             return isTrue(statement);
         }
+    }
+
+    @Override
+    public Set<String> whichMayWait(Connection transaction, URI source, Collection<String> messageIds)
+            throws SQLException {
+        return timers.waiting(transaction, source, messageIds);
+    }
+
+    @Override
+    public List<Timers> timers(Connection transaction, Collection<UUID> ids) throws SQLException {
+        return timers.read(transaction, ids);
+    }
+
+    @Override
+    public int changeTimers(Connection transaction, Collection<Timers> changed) throws SQLException {
+        return timers.change(transaction, changed);
     }
 
     @Override

@@ -318,6 +318,12 @@ final class Statements {
         all.put(
                 "ask whether a saga's command has left",
                 () -> transact(connection -> sagas.mayWait(connection, SOURCE, "left" + ++number)));
+        all.put("begin the timeouts of sagas", () -> {
+            var ids = List.of(begin(null), begin(null));
+            transact(connection -> sagas.whichMayWait(connection, SOURCE, List.of("left" + ++number, "left"))
+                            .isEmpty()
+                    && sagas.changeTimers(connection, sagas.timers(connection, ids)) == ids.size());
+        });
         all.put(
                 "keep an answer",
                 () -> transact(connection -> {

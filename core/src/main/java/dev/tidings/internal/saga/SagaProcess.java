@@ -313,7 +313,7 @@ final class SagaProcess<S extends Record> {
                 SagaQueues.replies(saga), instance.id().toString(), sent.step(), sent.attempt(), sent.undoes(), round);
     }
 
-    private static String messageId(UUID saga, Sent sent) {
+    static String messageId(UUID saga, Sent sent) {
         return saga + "." + sent.step() + "." + sent.attempt();
     }
 
@@ -337,6 +337,11 @@ final class SagaProcess<S extends Record> {
                                 + " is missing from the definition here, or has changed. Restore the steps of this"
                                 + " version, and give the changed steps a new version",
                         null);
+    }
+
+    /** Returns whether {@link #requireSteps} accepts an instance with this progress. */
+    boolean hasSteps(KeptProgress progress) {
+        return progress.steps().stream().allMatch(step -> saga.steps().leaves().anyMatch(leaf -> fits(leaf, step)));
     }
 
     private static boolean fits(Node.Leaf<?> leaf, KeptProgress.Step reached) {

@@ -13,6 +13,7 @@ import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.saga.OutboxLooks.Looked;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.store.KeptSaga;
@@ -41,6 +42,9 @@ final class SagaTimers {
 
     private static final Duration SHORTEST_SLEEP = Duration.ofMillis(5);
 
+    /** Lets looks at the outbox gather, so that many share a transaction. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+
     private static final Duration NOT_FOR_US = Duration.ofMillis(200);
 
     private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(10);
@@ -56,6 +60,7 @@ final class SagaTimers {
     private final SagaStore store;
     private final SagaClock clock;
     private final SagaContexts contexts;
+    private final OutboxLooks looks;
     private final UnitOfWork unitOfWork;
     private final HandlerWatch watch;
     private final FailurePauses setbacks = new FailurePauses(LONGEST_SLEEP, LONGEST_AFTER_FAILURE);
@@ -72,6 +77,7 @@ final class SagaTimers {
         this.store = parts.store();
         this.clock = clock;
         this.contexts = contexts;
+        this.looks = new OutboxLooks(sagas, clock, parts);
         this.unitOfWork = parts.unitOfWork();
         this.watch = parts.watch();
         this.task = BackgroundTask.onOwnThread("tidings-sagas", parts.environment(), setbacks, this::wakeThoseDue);
@@ -100,15 +106,32 @@ final class SagaTimers {
         underWay = LOOK;
         var due = store.due(definitions, BATCH);
         clock.isNow(due.now());
-        boolean any = false;
-        for (var id : due.ids()) {
-            if (task.isStopping()) return Duration.ZERO;
-            any |= wakeOrPutOff(id);
-        }
-        if (!due.ids().isEmpty()) return any ? SHORTEST_SLEEP : NOT_FOR_US;
+        if (!due.ids().isEmpty()) return wakeAll(due.ids());
         var next = due.untilNext();
         if (next == null || next.compareTo(LONGEST_SLEEP) > 0) return LONGEST_SLEEP;
         return next.compareTo(SHORTEST_SLEEP) > 0 ? next : SHORTEST_SLEEP;
+    }
+
+    private Duration wakeAll(List<UUID> due) throws SQLException {
+        if (task.isStopping()) return Duration.ZERO;
+        var looked = lookAtOutbox(due);
+        boolean any = false;
+        for (var id : due) {
+            if (task.isStopping()) return Duration.ZERO;
+            if (!looked.sagas().contains(id)) any |= wakeOrPutOff(id);
+        }
+        if (looked.changed() > 0) return due.size() < BATCH ? BETWEEN_LOOKS : SHORTEST_SLEEP;
+        return any ? SHORTEST_SLEEP : NOT_FOR_US;
+    }
+
+    /** After a failure, each saga looks in a transaction of its own. So only the culprit is put off. */
+    private Looked lookAtOutbox(List<UUID> due) {
+        try {
+            return looks.at(due);
+        } catch (Exception e) {
+            log.warn("cannot look at {} due sagas together; trying one by one: {}", due.size(), LogText.of(e));
+            return Looked.NONE;
+        }
     }
 
     /** Continues a saga, or postpones it after a failure. Returns false if another instance has it. */

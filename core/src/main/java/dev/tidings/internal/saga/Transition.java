@@ -202,12 +202,7 @@ final class Transition<S extends Record> {
 
     private void woken(CommandStep<S, ?> step, Active active, boolean isInOutbox) {
         switch (active.waiting()) {
-            case Waiting.Departure departure
-            when isInOutbox -> draft.put(active.waitingFor(new Waiting.Departure(now.plus(nextLook(active)))));
-            case Waiting.Departure departure -> {
-                var timeout = Draft.patience(step, active.undoes()).timeout();
-                draft.put(active.waitingFor(new Waiting.Reply(now.plus(timeout), false)));
-            }
+            case Waiting.Departure departure -> draft.put(afterLook(step, active, isInOutbox, now));
             case Waiting.Reply(var until, var extended) -> remind(active, extended);
             case Waiting.Reminder(var until, var extended) -> remind(active, extended);
             case Waiting.NextAttempt next -> draft.send(step, active.undoes(), active.history());
@@ -220,8 +215,15 @@ final class Transition<S extends Record> {
         draft.add(new Effect.Remind(active.command()));
     }
 
+    /** Begins the timeout of a command that has left the outbox. Otherwise plans the next look. */
+    static Active afterLook(CommandStep<?, ?> step, Active active, boolean isInOutbox, Instant now) {
+        if (isInOutbox) return active.waitingFor(new Waiting.Departure(now.plus(nextLook(active, now))));
+        var timeout = Draft.patience(step, active.undoes()).timeout();
+        return active.waitingFor(new Waiting.Reply(now.plus(timeout), false));
+    }
+
     /** As long as the command has waited so far, from 1 s to 30 s. */
-    private Duration nextLook(Active active) {
+    private static Duration nextLook(Active active, Instant now) {
         var waited = Duration.between(active.sentAt(), now);
         if (waited.compareTo(Draft.FIRST_LOOK) < 0) return Draft.FIRST_LOOK;
         return waited.compareTo(LONGEST_LOOK) < 0 ? waited : LONGEST_LOOK;

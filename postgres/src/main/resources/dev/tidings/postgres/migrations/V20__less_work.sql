@@ -238,7 +238,62 @@ end $$;
 
 -- --
 
--- SECTION timers
+-- Returns the timers of sagas that have not ended, and have neither a request nor a failure. It locks nothing:
+-- saga_change_timers checks the revisions.
+-- "offset 0" keeps the planner from using the index of all sagas that have not ended.
+create function saga_timers(ids uuid[])
+    returns table (id uuid, name text, version int, revision bigint, progress jsonb, due_at timestamptz)
+    language plpgsql stable set search_path from current set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off as $$
+#variable_conflict use_column
+begin
+    return query
+    select s.id, s.name, s.version, s.revision, s.progress, s.due_at
+      from (select * from saga where id = any(ids) offset 0) s
+     where s.request is null and s.failures = 0 and s.status in ('RUNNING', 'COMPENSATING', 'STUCK');
+end $$;
+
+-- Returns the commands that are still in the outbox, as saga_may_wait does for one.
+create function saga_waiting_commands(of_source text, ids text[]) returns setof text
+    language plpgsql stable set search_path from current set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off as $$
+begin
+    return query
+    select wanted.id from unnest(ids) wanted (id)
+     cross join lateral (select from outbox o
+                          where o.must_route and o.source = of_source and o.message_id = wanted.id limit 1) waiting;
+end $$;
+
+-- Stores the timers of sagas, and returns their number. It skips a saga that has changed since it was read, that has a
+-- request, or that another transaction has locked. So it never waits, and takes part in no deadlock.
+create function saga_change_timers(ids uuid[], read_revisions bigint[], progresses text[], dues timestamptz[]) returns int
+    language plpgsql volatile set search_path from current set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off as $$
+declare
+    free uuid[];
+begin
+    free := array(select s.id from saga s
+                   where s.id = any(ids) and s.revision = read_revisions[array_position(ids, s.id)] and s.request is null
+                     for update skip locked);
+    update saga s
+       set progress = progresses[array_position(ids, s.id)]::jsonb, due_at = dues[array_position(ids, s.id)],
+           revision = s.revision + 1, changed_at = clock_timestamp(), failures = 0, failed_at = null, failure = null
+     where s.id = any(free);
+    return cardinality(free);
+end $$;
+
+-- A role that got its rights by "grant on all functions" has none on new ones.
+do $$
+declare
+    allowed regrole;
+begin
+    for allowed in
+        select a.grantee::regrole from pg_proc p, aclexplode(p.proacl) a
+         where p.oid = 'saga_lock(uuid, boolean)'::regprocedure and a.grantee <> 0
+    loop
+        execute format('grant execute on function saga_timers, saga_waiting_commands, saga_change_timers to %s', allowed);
+    end loop;
+end $$;
 
 -- --
 

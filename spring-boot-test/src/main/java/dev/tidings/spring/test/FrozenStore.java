@@ -9,6 +9,7 @@ import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaStore.Timers;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.Unhandled;
 import dev.tidings.spi.store.UnhandledMessages;
@@ -16,6 +17,7 @@ import dev.tidings.testkit.ForwardingStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -99,8 +101,18 @@ final class FrozenStore extends ForwardingStore implements DisposableBean {
             if (arguments[i] instanceof KeptSaga saga && saga.due() != null)
                 arguments[i] = saga.dueAt(requireNonNull(saga.due()).plus(LATER));
             else if (arguments[i] instanceof Duration pause) arguments[i] = pause.plus(LATER);
+            else if (arguments[i] instanceof Collection<?> all)
+                arguments[i] = all.stream()
+                        .map(each -> each instanceof Timers timers ? later(timers) : each)
+                        .toList();
         }
         return call.proceed();
+    }
+
+    private static Timers later(Timers timers) {
+        var due = timers.due();
+        if (due == null) return timers;
+        return new Timers(timers.id(), timers.definition(), timers.revision(), timers.progress(), due.plus(LATER));
     }
 
     TestSchema schema() {
