@@ -23,6 +23,7 @@ import dev.tidings.benchmarks.scenario.Retry;
 import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Scenario;
 import dev.tidings.benchmarks.scenario.Size;
+import dev.tidings.benchmarks.scenario.SlowSagas;
 import dev.tidings.benchmarks.scenario.Startup;
 import dev.tidings.benchmarks.scenario.Waiting;
 import dev.tidings.benchmarks.scenario.WaitingOnce;
@@ -54,6 +55,7 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new Retry(),
             new HalfFails(),
             new SagaTime(),
+            new SlowSagas(),
             new WaitingOnce(),
             new OutboxLatency(),
             new Backlog(),

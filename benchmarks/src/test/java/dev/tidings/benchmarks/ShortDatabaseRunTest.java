@@ -16,6 +16,7 @@ import dev.tidings.benchmarks.scenario.OutboxLatency;
 import dev.tidings.benchmarks.scenario.OutboxRate;
 import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Size;
+import dev.tidings.benchmarks.scenario.SlowSagas;
 import dev.tidings.benchmarks.scenario.WaitingOnce;
 import java.time.Duration;
 import java.util.List;
@@ -72,7 +73,12 @@ class ShortDatabaseRunTest {
 
         assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
             assertThat(contenders(outcome))
-                    .containsExactly("bare rows", "Tidings", "Axon Framework 4", "Pekko Persistence JDBC");
+                    .containsExactly(
+                            "bare rows",
+                            "Tidings",
+                            "Axon Framework 4",
+                            "Pekko Persistence JDBC",
+                            "Tidings, own transaction");
             assertThat(rounds(outcome))
                     .allSatisfy(round -> assertThat(round.messages()).isPositive());
         });
@@ -102,6 +108,17 @@ class ShortDatabaseRunTest {
         assertThat(contenders(outcome)).containsExactly("saga", "by hand", "Eventuate, no broker", "DBOS, no broker");
         assertThat(rounds(outcome))
                 .allSatisfy(round -> assertThat(round.messages()).isPositive());
+    }
+
+    @Test
+    void slow_sagas_end_and_timeouts_fire_meanwhile() throws Exception {
+        var outcome = only(new SlowSagas(20).run(new BenchPlan(1.2, 1)));
+
+        assertThat(rounds(outcome)).singleElement().satisfies(round -> {
+            assertThat(round.messages()).isEqualTo(20);
+            assertThat(round.maxNanos()).isPositive();
+        });
+        assertThat(outcome.series().getFirst().settings()).contains("timer transactions for each saga");
     }
 
     @Test

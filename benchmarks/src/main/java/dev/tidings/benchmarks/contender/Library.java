@@ -123,6 +123,12 @@ public enum Library {
             return new TidingsEvents(place, Schemas.SCHEMA);
         }
     },
+    COMMITTING_EVENTS("Tidings, own transaction") {
+        @Override
+        Contender at(Place place) {
+            return new TidingsEvents(place, Schemas.READER, false);
+        }
+    },
     FEW_EVENTS("few events") {
         @Override
         Contender at(Place place) {

@@ -25,10 +25,17 @@ final class TidingsEvents extends EventStoreContender implements StreamReader {
     private final Place place;
     private final String schema;
     private final HikariDataSource pool;
+    private final boolean passesTransaction;
     private final Tidings appending;
     private volatile @Nullable Tidings projecting;
 
     TidingsEvents(Place place, String schema) {
+        this(place, schema, true);
+    }
+
+    /** @param passesTransaction false to let each append commit by itself */
+    TidingsEvents(Place place, String schema, boolean passesTransaction) {
+        this.passesTransaction = passesTransaction;
         this.place = place;
         this.schema = schema;
         this.pool = place.pool(CONNECTIONS);
@@ -51,8 +58,10 @@ final class TidingsEvents extends EventStoreContender implements StreamReader {
     @Override
     void append(String stream, List<Record> events) {
         var tidings = projecting == null ? appending : projecting;
-        tidings.inTransaction(
-                tx -> tidings.events().append(tx, StreamId.of("measured", stream), ExpectedVersion.any(), events));
+        var id = StreamId.of("measured", stream);
+        if (passesTransaction)
+            tidings.inTransaction(tx -> tidings.events().append(tx, id, ExpectedVersion.any(), events));
+        else tidings.events().append(id, ExpectedVersion.any(), events);
     }
 
     @Override
@@ -91,7 +100,9 @@ final class TidingsEvents extends EventStoreContender implements StreamReader {
 
     @Override
     public String publishing() {
-        return "any version is expected";
+        return passesTransaction
+                ? "append(tx, …) in inTransaction; any version is expected"
+                : "append(stream, …), which commits in the same round trip; any version is expected";
     }
 
     @Override

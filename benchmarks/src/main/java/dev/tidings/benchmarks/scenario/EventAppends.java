@@ -44,8 +44,9 @@ public final class EventAppends implements Scenario {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open()) {
             var place = database.place(stage.uri());
-            try (var crew = Crew.of(plan.goalsOnly() ? MAIN : STORES, place)
-                    .withPrevious(List.of(Library.EVENTS), place, plan)) {
+            var libraries = new ArrayList<>(plan.goalsOnly() ? MAIN : STORES);
+            libraries.add(Library.COMMITTING_EVENTS);
+            try (var crew = Crew.of(libraries, place).withPrevious(List.of(Library.EVENTS), place, plan)) {
                 return measure(crew.members(), plan, database);
             }
         }
@@ -71,6 +72,7 @@ public final class EventAppends implements Scenario {
                 rounds.of(appending));
         if (plan.goalsOnly()) return List.of(appended);
         database.tidy(TABLES);
+        database.tidy(Schemas.READER + ".event");
         if (plan.release() != null) database.tidy(Schemas.PREVIOUS + "tidings.event");
         var read = ScenarioResult.ofRates(
                 name() + " read", "Events read a second from the first on. " + settings, baseline, rounds.of(reading));
