@@ -1,7 +1,5 @@
 package dev.tidings.benchmarks.contender;
 
-import dev.tidings.Message;
-import dev.tidings.MessageInterceptor;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.benchmarks.contender.OrderSaga.Charge;
@@ -28,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,6 +40,9 @@ public final class SlowOrders {
     private static final Duration PATIENCE = Duration.ofHours(1);
 
     private static final int PLACED_AT_ONCE = 100;
+
+    private static final Pattern HANDLERS = Pattern.compile("(stock|payment|delivery)-[0-9]+");
+    private static final Pattern TIMERS = Pattern.compile("tidings-sagas");
 
     private final Place place;
     private final int orders;
@@ -146,15 +148,10 @@ public final class SlowOrders {
                 .store(store);
     }
 
-    /** An interceptor waits, because a participant's handler would hold a connection meanwhile. */
+    /** Each waits before its transaction, because its handler would hold a connection meanwhile. */
     private Tidings participants(Store store) {
-        var application = application("participants", store).interceptor(new MessageInterceptor() {
-            @Override
-            public void handling(Message<?> message, Next next) throws Exception {
-                Thread.sleep(step);
-                next.run();
-            }
-        });
+        var slow = before(store.transactions(), HANDLERS, () -> Thread.sleep(step));
+        var application = application("participants", store).transactions(slow);
         for (var participant : OrderSaga.participants(new Accounts()))
             application.subscribe(participant.concurrency(orders));
         return application.build();
@@ -162,7 +159,7 @@ public final class SlowOrders {
 
     private Tidings service(Store store) {
         return application("orders", store)
-                .transactions(counting(store.transactions()))
+                .transactions(before(store.transactions(), TIMERS, timerTransactions::increment))
                 .types(Placed.class, TimeoutProbes.Begun.class)
                 .saga(saga())
                 .saga(probes.saga())
@@ -193,12 +190,17 @@ public final class SlowOrders {
                 .completedBy(Completed.class, s -> new Completed(s.orderId(), s.charge()));
     }
 
-    /** A proxy, so that it forwards the methods of each release. */
-    private Transactions counting(Transactions transactions) {
+    private interface Action {
+        void run() throws InterruptedException;
+    }
+
+    /** Runs an action before each transaction of some threads. A proxy forwards the methods of each release. */
+    private static Transactions before(Transactions transactions, Pattern threads, Action action) {
         return (Transactions) Proxy.newProxyInstance(
                 Transactions.class.getClassLoader(), new Class<?>[] {Transactions.class}, (self, method, arguments) -> {
+                    var thread = Thread.currentThread().getName();
                     if (method.getName().equals("call")
-                            && Thread.currentThread().getName().equals("tidings-sagas")) timerTransactions.increment();
+                            && threads.matcher(thread).matches()) action.run();
                     try {
                         return method.invoke(transactions, arguments);
                     } catch (InvocationTargetException e) {
