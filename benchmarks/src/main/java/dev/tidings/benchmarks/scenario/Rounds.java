@@ -13,10 +13,12 @@ public final class Rounds {
     private static final int MOST_COLD_TURNS = 10;
 
     /**
-     * While the JIT compiler works, the CPU cost of a message falls. A competitor is warm when the change is below this
-     * share.
+     * While the JIT compiler works, the CPU cost of a message falls. A competitor is warm when several turns in a row
+     * lower it by less than this share. One such turn may be noise.
      */
-    private static final double SETTLED = 0.1;
+    private static final double SETTLED = 0.05;
+
+    private static final int SETTLED_TURNS = 3;
 
     private final int leastWarmUp;
     private final Scenario scenario;
@@ -88,12 +90,13 @@ public final class Rounds {
 
     private void warmUp(Competitor competitor) throws Exception {
         if (competitor.turn() instanceof Warm) return;
-        double before = Double.MAX_VALUE;
-        for (int turn = 1; turn <= plan.mostWarmUp(); turn++) {
+        double lowest = Double.MAX_VALUE;
+        for (int turn = 1, settled = 0; turn <= plan.mostWarmUp(); turn++) {
             double cost = competitor.turn().take().cpuPerMessage();
             ProgressLine.warmUp(scenario, competitor.name(), turn, cost);
-            if (turn >= leastWarmUp && !(cost < before * (1 - SETTLED))) return;
-            before = cost;
+            settled = cost < lowest * (1 - SETTLED) ? 0 : settled + 1;
+            if (turn >= leastWarmUp && (settled >= SETTLED_TURNS || Double.isNaN(cost))) return;
+            if (cost < lowest) lowest = cost;
         }
     }
 }
