@@ -27,6 +27,7 @@ import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
 import dev.tidings.internal.consumer.pipeline.HandlerRunner;
 import dev.tidings.internal.consumer.pipeline.Handlers;
+import dev.tidings.internal.consumer.pipeline.PoolLine;
 import dev.tidings.internal.monitoring.Listeners;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class ConsumerFactory {
     private final Consumers.Parts parts;
     private final IdempotentReceiver.@Nullable Memory memory;
     private final IsolationGate isolation;
+    private final PoolLine.Lines lines;
     private final List<ReturnReader> returnReaders = new ArrayList<>();
 
     /** @param memory null without an inbox: messages are handled at least once */
@@ -46,6 +48,7 @@ final class ConsumerFactory {
         this.parts = parts;
         this.memory = memory;
         this.isolation = new IsolationGate(parts.environment());
+        this.lines = PoolLine.Lines.of(parts.environment());
     }
 
     QueueConsumer consumerOf(QueueSubscription subscription) {
@@ -73,7 +76,7 @@ final class ConsumerFactory {
         // pipeline
         var handlers = Handlers.of(queue, subscription.handlings(), parts.answers(), parts.format())
                 .and(subscription.patternHandlings(), parts.format());
-        var calls = callsOf(queue, subscription.timeout());
+        var calls = callsOf(queue, subscription.timeout()).waitingIn(lines);
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing());
         var report = new AttemptReport(queue, parts.listeners(), environment);
         var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);

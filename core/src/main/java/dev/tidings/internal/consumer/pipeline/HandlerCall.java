@@ -1,6 +1,7 @@
 package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.Message;
+import dev.tidings.UnavailableException;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.UnitOfWork;
@@ -20,10 +21,13 @@ public final class HandlerCall {
     private final UnitOfWork unitOfWork;
     private final HandlerWatch.Watched watched;
     private final @Nullable HandlerClock clock;
+    private final PoolLine.Lines lines;
     private boolean couldWork;
 
     /** @param clock null without a timeout */
-    HandlerCall(UnitOfWork unitOfWork, HandlerWatch.Watched watched, @Nullable HandlerClock clock) {
+    HandlerCall(
+            UnitOfWork unitOfWork, HandlerWatch.Watched watched, @Nullable HandlerClock clock, PoolLine.Lines lines) {
+        this.lines = lines;
         this.unitOfWork = unitOfWork;
         this.watched = watched;
         this.clock = clock;
@@ -72,12 +76,18 @@ public final class HandlerCall {
         @Override
         public <R extends @Nullable Object> R call(Work<R> work) throws Exception {
             couldWork = false;
+            var place = lines.toBegin().enter();
             try {
                 return transactions.call(begun -> {
+                    place.close();
                     couldWork = true;
                     return clock == null ? work.run(new Open(begun)) : runInTime(work, begun, clock);
                 });
+            } catch (UnavailableException e) {
+                place.failed(e);
+                throw e;
             } finally {
+                place.close();
                 watched.hasConnection(false);
             }
         }
@@ -114,11 +124,23 @@ public final class HandlerCall {
         public Connection get() {
             if (isTaken) return begun.get();
             couldWork = false;
-            var connection = clock == null || isCommitting ? begun.get() : clock.take(begun);
+            var connection = clock == null || isCommitting ? connect() : clock.take(this::connect);
             couldWork = true;
             isTaken = true;
             watched.hasConnection(true);
             return connection;
+        }
+
+        private Connection connect() {
+            var place = lines.toConnect().enter();
+            try {
+                return begun.get();
+            } catch (UnavailableException e) {
+                place.failed(e);
+                throw e;
+            } finally {
+                place.close();
+            }
         }
 
         @Override

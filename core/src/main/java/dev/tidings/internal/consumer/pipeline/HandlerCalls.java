@@ -31,6 +31,7 @@ public final class HandlerCalls {
     private final @Nullable Duration timeout;
     private final @Nullable Duration stuckAfter;
     private final Environment environment;
+    private final PoolLine.Lines lines;
     private final AtomicInteger overdue = new AtomicInteger();
 
     /** @param timeout null for none */
@@ -45,21 +46,28 @@ public final class HandlerCalls {
         this.watch = watch;
         this.timeout = timeout;
         this.stuckAfter = timeout;
+        this.lines = PoolLine.Lines.of(environment);
         this.environment = environment;
     }
 
-    private HandlerCalls(HandlerCalls calls) {
+    private HandlerCalls(HandlerCalls calls, @Nullable Duration stuckAfter, PoolLine.Lines lines) {
         this.queue = calls.queue;
         this.unitOfWork = calls.unitOfWork;
         this.watch = calls.watch;
         this.timeout = calls.timeout;
-        this.stuckAfter = null;
+        this.stuckAfter = stuckAfter;
+        this.lines = lines;
         this.environment = calls.environment;
     }
 
     /** Returns calls whose handlers count as stuck after the usual time. For a timeout that nobody has chosen. */
     public HandlerCalls reportingBeforeTimeout() {
-        return new HandlerCalls(this);
+        return new HandlerCalls(this, null, lines);
+    }
+
+    /** Returns calls that wait for their connections in lines which they share with others. */
+    public HandlerCalls waitingIn(PoolLine.Lines shared) {
+        return new HandlerCalls(this, stuckAfter, shared);
     }
 
     public Interception interception() {
@@ -79,7 +87,7 @@ public final class HandlerCalls {
     public <R> R run(Object subject, Work<R> work) throws Exception {
         if (timeout != null) return new TimedRun<>(subject, work, new HandlerClock(timeout, environment)).result();
         try (var watched = watch.begin(queue, subject, null)) {
-            return runHere(work, new HandlerCall(unitOfWork, watched, null));
+            return runHere(work, new HandlerCall(unitOfWork, watched, null, lines));
         }
     }
 
@@ -132,7 +140,7 @@ public final class HandlerCalls {
         private void work() {
             try (var mine = watch.begin(queue, subject, stuckAfter)) {
                 watched = mine;
-                value = runHere(work, new HandlerCall(unitOfWork, mine, clock));
+                value = runHere(work, new HandlerCall(unitOfWork, mine, clock, lines));
             } catch (Throwable e) {
                 failure = e;
             } finally {
