@@ -27,17 +27,8 @@ final class PostgresInbox implements Inbox {
     /** For the usual case: one message that needs no search. */
     private static final String LOOK = "select {schema}.inbox_lookup(?, ?, ?, ?, ?)";
 
-    private static final String SEARCH = """
-        select case when {schema}.inbox_knows(k.consumer, k.source, k.id) then 'SEEN'
-                    else {schema}.inbox_lookup(k.consumer, k.source, k.id, k.time, k.subject) end
-          from (values (?::text, ?::text, ?::text, ?::timestamptz, ?::text)) k(consumer, source, id, time, subject)""";
-
-    private static final String LOOK_FOR_ALL = """
-        select case when k.search and {schema}.inbox_knows(k.consumer, k.source, k.id) then 'SEEN'
-                    else {schema}.inbox_lookup(k.consumer, k.source, k.id, k.time, k.subject) end
-          from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[], ?::boolean[])
-               with ordinality k(consumer, source, id, time, subject, search, ord)
-         order by k.ord""";
+    private static final String LOOK_FOR_ALL =
+            "select {schema}.inbox_lookup_all(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[], ?)";
 
     /** If another transaction is inserting the same key, this waits for its end. */
     private static final String ADD = "insert into {schema}.inbox (consumer, source, id, time) values (?, ?, ?, ?)";
@@ -55,7 +46,6 @@ final class PostgresInbox implements Inbox {
     private final Database database;
     private final InboxUpkeep upkeep;
     private final String look;
-    private final String search;
     private final String lookForAll;
     private final String add;
     private final String addAll;
@@ -64,7 +54,6 @@ final class PostgresInbox implements Inbox {
         this.database = database;
         this.upkeep = new InboxUpkeep(database, schema);
         this.look = schema.in(LOOK);
-        this.search = schema.in(SEARCH);
         this.lookForAll = schema.in(LOOK_FOR_ALL);
         this.add = schema.in(ADD);
         this.addAll = schema.in(ADD_ALL);
@@ -72,9 +61,12 @@ final class PostgresInbox implements Inbox {
 
     @Override
     public List<DeduplicationResult> look(List<Sought> messages) throws SQLException {
+        boolean searches = messages.stream().anyMatch(each -> InboxRows.needsSearch(each.key()));
+        boolean isUsual = messages.size() == 1 && !searches;
         return database.call(connection -> {
-            try (var statement = connection.prepareStatement(statementFor(messages))) {
-                bind(statement, connection, messages);
+            try (var statement = connection.prepareStatement(isUsual ? look : lookForAll)) {
+                if (isUsual) bind(statement, messages.getFirst());
+                else bind(statement, messages, searches);
                 var sightings = new ArrayList<DeduplicationResult>(messages.size());
                 try (var rows = statement.executeQuery()) {
                     while (rows.next()) sightings.add(DeduplicationResult.valueOf(rows.getString(1)));
@@ -84,22 +76,14 @@ final class PostgresInbox implements Inbox {
         });
     }
 
-    private String statementFor(List<Sought> messages) {
-        if (messages.size() != 1) return lookForAll;
-        return InboxRows.needsSearch(messages.getFirst().key()) ? search : look;
+    private static void bind(PreparedStatement statement, Sought message) throws SQLException {
+        statement.setString(bindOne(statement, 0, message.key()) + 1, message.subject());
     }
 
-    private static void bind(PreparedStatement statement, Connection connection, List<Sought> messages)
-            throws SQLException {
-        if (messages.size() == 1) {
-            bindOne(statement, 0, messages.getFirst().key());
-            statement.setString(5, messages.getFirst().subject());
-        } else {
-            bindAll(statement, 0, messages.stream().map(Sought::key).toList());
-            statement.setArray(5, SqlArrays.of(connection, "text", messages, Sought::subject));
-            statement.setArray(
-                    6, SqlArrays.of(connection, "bool", messages, each -> InboxRows.needsSearch(each.key())));
-        }
+    private static void bind(PreparedStatement statement, List<Sought> messages, boolean searches) throws SQLException {
+        int i = bindAll(statement, 0, messages.stream().map(Sought::key).toList());
+        statement.setArray(++i, SqlArrays.of(statement.getConnection(), "text", messages, Sought::subject));
+        statement.setBoolean(++i, searches);
     }
 
     @Override

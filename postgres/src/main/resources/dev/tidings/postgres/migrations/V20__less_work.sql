@@ -6,6 +6,42 @@ begin
     raise exception '%', why;
 end $$;
 
+-- Answers as inbox_lookup does, for many messages in their order. With "searches", it finds a copy whatever its time
+-- was, as inbox_knows does. Subqueries with a limit keep the planner from reading a whole table for all messages.
+create function inbox_lookup_all(
+    consumers text[], sources text[], ids text[], times timestamptz[], subjects text[], searches boolean) returns setof text
+    language plpgsql stable set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+    seen boolean[];
+begin
+    if searches then
+        seen := array(select (select true from inbox i
+                               where i.consumer = k.consumer and i.source = k.source and i.id = k.id limit 1)
+                        from unnest(consumers, sources, ids) with ordinality k(consumer, source, id, ord) order by k.ord);
+    else
+        seen := array(select (select true from inbox i
+                               where i.consumer = k.consumer and i.source = k.source and i.id = k.id and i.time = k.time
+                               limit 1)
+                        from unnest(consumers, sources, ids, times) with ordinality k(consumer, source, id, time, ord)
+                       order by k.ord);
+    end if;
+    return query
+    select case when k.is_seen then 'SEEN'
+                when (select true from unhandled u
+                       where u.queue = k.consumer and u.source = k.source and u.message_id = k.id limit 1) then 'WAITING'
+                when k.time > '1970-01-01Z' and k.time < (select forgotten_before from inbox_horizon where singleton)
+                then 'FORGOTTEN'
+                when k.subject is not null and (
+                         select u.id from unhandled u
+                          where u.queue = k.consumer and u.subject = k.subject and u.blocks and u.state <> 'DISCARDED'
+                          order by u.id desc limit 1) is not null then 'BLOCKED'
+                else 'UNSEEN' end
+      from unnest(consumers, sources, ids, times, subjects, seen)
+           with ordinality k(consumer, source, id, time, subject, is_seen, ord)
+     order by k.ord;
+end $$;
+
 -- Returns the sagas with these ids that no other transaction has locked, and locks them until the transaction ends.
 create function saga_lock_free(ids uuid[]) returns setof saga
     language plpgsql volatile set search_path from current
@@ -13,8 +49,6 @@ create function saga_lock_free(ids uuid[]) returns setof saga
 begin
     return query select * from saga s where s.id = any(ids) for update skip locked;
 end $$;
-
--- --
 
 -- Answers as outbox_claim does, with a small plan for the usual case: no row is held, no range is searched, and an equal
 -- share of the limits suits each lane. It leaves all other cases to outbox_claim.
@@ -216,28 +250,6 @@ begin
              where exists (select from floors));
 end $$;
 
--- Roles that got their rights by "grant on all tables" have none on new objects. They get those of the leases.
-do $$
-declare
-    statement text;
-begin
-    for statement in
-        select format('grant %s on outbox_floor to %s', a.privilege_type,
-                      case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
-          from pg_class c, aclexplode(c.relacl) a where c.oid = 'outbox_lane'::regclass
-        union
-        select format('grant execute on function outbox_claim_new, outbox_origin, outbox_store_floors, outbox_floors, '
-                      'outbox_take_floors, outbox_count_above_floors to %s',
-                      case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
-          from pg_proc p, aclexplode(coalesce(p.proacl, acldefault('f', p.proowner))) a
-         where p.oid = 'outbox_remove(text, smallint[], bigint[], bigint[])'::regprocedure
-    loop
-        execute statement;
-    end loop;
-end $$;
-
--- --
-
 -- Returns the timers of sagas that have not ended, and have neither a request nor a failure. It locks nothing:
 -- saga_change_timers checks the revisions.
 -- "offset 0" keeps the planner from using the index of all sagas that have not ended.
@@ -282,21 +294,6 @@ begin
     return cardinality(free);
 end $$;
 
--- A role that got its rights by "grant on all functions" has none on new ones.
-do $$
-declare
-    allowed regrole;
-begin
-    for allowed in
-        select a.grantee::regrole from pg_proc p, aclexplode(p.proacl) a
-         where p.oid = 'saga_lock(uuid, boolean)'::regprocedure and a.grantee <> 0
-    loop
-        execute format('grant execute on function saga_timers, saga_waiting_commands, saga_change_timers to %s', allowed);
-    end loop;
-end $$;
-
--- --
-
 -- Returns the queues with a message that is due within a time. Rows that are due before from_due are skipped, as in
 -- unhandled_due. with_behind adds the queues with messages that wait for others, which unhandled_promote must check.
 create function unhandled_due_queues(of_queues text[], from_due timestamptz, within_ms bigint, with_behind boolean)
@@ -324,6 +321,26 @@ begin
                                  where u.queue = q and u.state = 'BEHIND' order by u.subject, u.id limit 1) is not null);
 end $$;
 
--- --
+-- Roles that got their rights by "grant on all tables" have none on new objects. They get those of the leases
+-- and of outbox_remove.
+do $$
+declare
+    statement text;
+begin
+    for statement in
+        select format('grant %s on outbox_floor to %s', a.privilege_type,
+                      case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
+          from pg_class c, aclexplode(c.relacl) a where c.oid = 'outbox_lane'::regclass
+        union
+        select format('grant execute on function outbox_claim_new, outbox_origin, outbox_store_floors, outbox_floors, '
+                      'outbox_take_floors, outbox_count_above_floors, store_fail, inbox_lookup_all, saga_lock_free, '
+                      'saga_timers, saga_waiting_commands, saga_change_timers, unhandled_due_queues to %s',
+                      case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
+          from pg_proc p, aclexplode(coalesce(p.proacl, acldefault('f', p.proowner))) a
+         where p.oid = 'outbox_remove(text, smallint[], bigint[], bigint[])'::regprocedure
+    loop
+        execute statement;
+    end loop;
+end $$;
 
 create or replace function store_version() returns int language sql immutable as 'select 20';

@@ -74,9 +74,13 @@ enum InboxBug implements SeededBug {
         @Override
         public DefectPatch planting() {
             return DefectPatch.sql(
-                    "inbox_lookup",
-                    "\"time\" < (select forgotten_before from inbox_horizon where singleton)",
-                    "\"time\" < now() - interval '2 s'");
+                            "inbox_lookup",
+                            "\"time\" < (select forgotten_before from inbox_horizon where singleton)",
+                            "\"time\" < now() - interval '2 s'")
+                    .and(DefectPatch.sql(
+                            "inbox_lookup_all",
+                            "k.time < (select forgotten_before from inbox_horizon where singleton)",
+                            "k.time < now() - interval '2 s'"));
         }
     },
     COMMITTED_TWICE("a transaction runs and commits twice", "H10", "") {
