@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedAnswers {
 
-    /** An answer serves this many times as long as it took, so an address costs about 1% of one CPU. */
-    private static final int REST = 100;
+    /** An answer serves this many times as long as it took, so an address costs about 0.5% of one CPU. */
+    private static final int REST = 200;
 
-    private static final Duration LONGEST = Duration.ofSeconds(20);
+    private static final Duration LONGEST = Duration.ofSeconds(50);
     private static final int MOST_ADDRESSES = 32;
 
     private final InstantSource clock;

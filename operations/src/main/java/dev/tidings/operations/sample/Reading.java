@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class Reading<T> {
 
     static final Duration SHORTEST_PAUSE = Duration.ofSeconds(4);
-    static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    static final Duration LONGEST_PAUSE = Duration.ofSeconds(50);
     static final Duration SILENCE = Duration.ofSeconds(15);
 
     /** The pause is this many times as long as the question took, so samples cost about 2% of one CPU. */
