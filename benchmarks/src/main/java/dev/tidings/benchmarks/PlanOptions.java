@@ -30,7 +30,7 @@ final class PlanOptions {
             names = "--seconds",
             paramLabel = "N",
             description = "Time for one contender in one round; default 5. It is 10 for outbox, once, retry,"
-                    + " half-fails, saga and outbox-latency, 3 for event-cases and size, 20 for console and 60 for bystanders."
+                    + " half-fails, saga and outbox-latency, 3 for event-cases and size, 50 for console and 60 for bystanders."
                     + " With --goals, it is 3.")
     private @Nullable Double seconds;
 

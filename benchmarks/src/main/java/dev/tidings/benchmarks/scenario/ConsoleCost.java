@@ -36,7 +36,7 @@ public final class ConsoleCost implements Scenario {
     /** The console reads each figure again within this time. */
     @Override
     public double usualSeconds() {
-        return 20;
+        return 50;
     }
 
     @Override
