@@ -13,10 +13,10 @@ class SharedAnswersTest {
     private final SharedAnswers answers = new SharedAnswers(() -> now);
 
     @Test
-    void polls_of_one_address_share_an_answer_for_a_hundred_times_its_duration() {
+    void polls_of_one_address_share_an_answer_for_two_hundred_times_its_duration() {
         assertThat(poll("sagas", 100)).isOne();
 
-        now = now.plusSeconds(9);
+        now = now.plusSeconds(19);
         assertThat(poll("sagas", 100)).isOne();
         now = now.plusSeconds(1);
         assertThat(poll("sagas", 100)).isEqualTo(2);
@@ -24,10 +24,10 @@ class SharedAnswersTest {
     }
 
     @Test
-    void a_very_slow_answer_serves_for_twenty_seconds() {
+    void a_very_slow_answer_serves_for_fifty_seconds() {
         poll("sagas", 10_000);
 
-        now = now.plusSeconds(20);
+        now = now.plusSeconds(50);
 
         assertThat(poll("sagas", 1)).isEqualTo(2);
     }
@@ -43,7 +43,7 @@ class SharedAnswersTest {
     @Test
     void only_one_poll_renews_an_answer() {
         poll("sagas", 100);
-        now = now.plusSeconds(10);
+        now = now.plusSeconds(20);
 
         int meanwhile = answers.of("sagas", true, () -> poll("sagas", 100));
 
