@@ -8,8 +8,8 @@ import java.util.List;
  * Streams of events. A stream holds the history of one thing, such as an order, and its state follows from the events.
  * Events never change. Thread-safe.
  *
- * <p>Events are records with {@link dev.tidings.EventType} that the application has registered. An append publishes nothing: to tell other services, publish the event in the same
- * transaction.
+ * <p>Events are records with {@link dev.tidings.EventType} that the application has registered. An append publishes
+ * nothing: to tell other services, publish the event in the same transaction.
  */
 public interface EventStore {
 
@@ -40,8 +40,8 @@ public interface EventStore {
     }
 
     /**
-     * Appends events as {@link #append(Transaction, StreamId, ExpectedVersion, List) append} does, but only once for each append id. A repeated call stores nothing, and
-     * returns the version from the first call.
+     * Appends events as {@link #append(Transaction, StreamId, ExpectedVersion, List) append} does, but only once for
+     * each append id. A repeated call stores nothing, and returns the version from the first call.
      *
      * @param appendId 1 to 255 characters, unique in the stream, such as the id of a request
      * @throws IllegalArgumentException if the id is a UUIDv7 from before the retention, which may have deleted it
