@@ -35,6 +35,7 @@ final class QueueConsumer {
     private final QueueSubscription subscription;
     private final Parts parts;
     private final @Nullable SubjectOrder<InboundMessage> order;
+    private final @Nullable EarlierFirst turns;
     private final Workers<InboundMessage> workers;
     private final Fetching fetching;
     private final LastEmpty lastEmpty = new LastEmpty();
@@ -72,6 +73,8 @@ final class QueueConsumer {
         this.order = subscription.isOrdered()
                 ? new SubjectOrder<>(QueueConsumer::subjectOf, InboundMessage::open, workers::submit)
                 : null;
+        var joint = subscription.jointHandler();
+        this.turns = joint == null ? null : new EarlierFirst(joint, environment);
         this.fetching = new Fetching(subscription, broker, parts, this::receive, environment);
     }
 
@@ -192,6 +195,7 @@ final class QueueConsumer {
         for (var message : workers.drainWaiting()) {
             var claim = message.claim();
             if (claim == null) {
+                passTurn(message);
                 message.giveBack();
             } else {
                 message.done();
@@ -223,7 +227,21 @@ final class QueueConsumer {
         if (!message.redelivered()) message.publishedAfter(lastEmpty.time());
         if (isStopping()) message.giveBack();
         else if (order != null) order.submit(message);
+        else if (turns != null) turns.submit(message, workers::submit);
         else workers.submit(message);
+    }
+
+    private void passTurn(InboundMessage message) {
+        if (turns != null) turns.ended(message);
+    }
+
+    private void handleInTurn(InboundMessage message) {
+        try {
+            if (turns != null && !isStopping()) turns.awaitTurn(message);
+            handle(message);
+        } finally {
+            passTurn(message);
+        }
     }
 
     private void handle(InboundMessage message) {
@@ -249,6 +267,15 @@ final class QueueConsumer {
     private void handleWithOthers(InboundMessage first, BatchRunner batches) {
         var messages = new ArrayList<InboundMessage>();
         messages.add(first);
+        try {
+            handleWithOthers(messages, batches);
+        } finally {
+            messages.forEach(this::passTurn); // also after an internal error
+        }
+    }
+
+    private void handleWithOthers(List<InboundMessage> messages, BatchRunner batches) {
+        var first = messages.getFirst();
         var gates = parts.gates();
         if (first.claim() == null && gates.pause().pass()) messages.addAll(workers.takeFresh(subscription.batch() - 1));
         var left = new LinkedHashSet<>(messages);
@@ -258,8 +285,11 @@ final class QueueConsumer {
                 && !isStopping())
             for (var handled : gates.isolation().amongOthers(() -> batches.run(messages)))
                 if (isSettled(handled)) left.remove(handled);
-        if (order != null)
-            for (var message : messages) if (!left.contains(message) && !isStopping()) order.ended(message);
+        for (var message : messages) {
+            if (left.contains(message)) continue;
+            passTurn(message);
+            if (order != null && !isStopping()) order.ended(message);
+        }
         handleEach(left);
     }
 
@@ -277,6 +307,8 @@ final class QueueConsumer {
 
     /** Handles all messages, even if one causes an internal error. */
     private void handleEach(Collection<InboundMessage> messages) {
-        AllSteps.run(messages.stream().<Runnable>map(each -> () -> handle(each)).toList());
+        AllSteps.run(messages.stream()
+                .<Runnable>map(each -> () -> handleInTurn(each))
+                .toList());
     }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ record ReplyBatch(SagaStore store, Reply reply) implements JointHandler {
             throws SQLException {
         var firstReplies = new LinkedHashMap<UUID, Integer>();
         for (int i = 0; i < messages.size(); i++) {
-            var saga = sagaOf(messages.get(i));
+            var saga = messages.get(i).data() instanceof SagaTimeout ? null : sagaOf(messages.get(i));
             if (saga != null) firstReplies.putIfAbsent(saga, i);
         }
         var handlers = new HashMap<Integer, MessageHandler<Object>>();
@@ -40,9 +41,15 @@ record ReplyBatch(SagaStore store, Reply reply) implements JointHandler {
         return handlers;
     }
 
-    /** Returns null for a timeout, which must not overtake a reply that was left out, and for an invalid address. */
+    /** A reply is in time if it is in the queue before the timeout, even if a batch has left it over. */
+    @Override
+    public @Nullable Predicate<Message<?>> mustFollow(Message<?> message) {
+        var saga = message.data() instanceof SagaTimeout ? sagaOf(message) : null;
+        return saga == null ? null : earlier -> saga.equals(sagaOf(earlier));
+    }
+
+    /** Returns null for an invalid address. */
     private static @Nullable UUID sagaOf(Message<?> message) {
-        if (message.data() instanceof SagaTimeout) return null;
         try {
             var address = ReturnAddress.of(message);
             return address == null ? null : UUID.fromString(address.saga());

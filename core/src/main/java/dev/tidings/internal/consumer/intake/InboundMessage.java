@@ -87,9 +87,14 @@ public abstract sealed class InboundMessage {
 
     /** Returns its times without decoding it. Any thread may call this, because a content is immutable. */
     public final HeldMessage times() {
-        var read = content;
-        var message = read == null ? null : read.message();
+        var message = decoded();
         return new HeldMessage(incoming().properties().timestamp(), message == null ? null : message.time(), notBefore);
+    }
+
+    /** Returns null if nobody has decoded it yet, or if it is unreadable. Any thread may call this. */
+    public final @Nullable Message<?> decoded() {
+        var read = content;
+        return read == null ? null : read.message();
     }
 
     /** Returns the question that another thread has asked the inbox for this message. Any thread may call this. */

@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A handler of Tidings whose messages may share a transaction without the inbox, because its own tables detect
@@ -19,4 +21,12 @@ public interface JointHandler {
      * @return the handler for each message, by its index. Messages without one are handled alone afterwards
      */
     Map<Integer, MessageHandler<Object>> prepare(List<Message<?>> messages, Connection transaction) throws SQLException;
+
+    /**
+     * Returns which earlier deliveries of this instance must end before the message is handled; null for none. Such a
+     * message must get no handler from {@link #prepare}.
+     */
+    default @Nullable Predicate<Message<?>> mustFollow(Message<?> message) {
+        return null;
+    }
 }

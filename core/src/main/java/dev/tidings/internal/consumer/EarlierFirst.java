@@ -1,0 +1,97 @@
+package dev.tidings.internal.consumer;
+
+import dev.tidings.Message;
+import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.consumer.pipeline.JointHandler;
+import dev.tidings.spi.Environment;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a delivery wait for the earlier ones that it {@linkplain JointHandler#mustFollow must follow}. A batch leaves
+ * messages over, and its thread handles them one by one, while other threads go on with later ones.
+ *
+ * <p>Each thread handles its deliveries in the order of their arrival. So the earliest one never waits. Thread-safe.
+ */
+final class EarlierFirst {
+
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+
+    private final JointHandler handler;
+    private final Environment environment;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition someEnded = lock.newCondition();
+    private final Set<InboundMessage> unfinished = new LinkedHashSet<>(); // guarded by lock
+
+    EarlierFirst(JointHandler handler, Environment environment) {
+        this.handler = handler;
+        this.environment = environment;
+    }
+
+    /** Passes a delivery on under the lock, so that the workers see the same order. */
+    void submit(InboundMessage delivery, Consumer<InboundMessage> workers) {
+        lock.lock();
+        try {
+            unfinished.add(delivery);
+            workers.accept(delivery);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Reports that a delivery took effect, is stored, or has gone back to the broker. */
+    void ended(InboundMessage delivery) {
+        lock.lock();
+        try {
+            if (unfinished.remove(delivery)) someEnded.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits until the message may be handled. An interrupt does not end the wait; a shutdown ends the earlier ones. */
+    void awaitTurn(InboundMessage inbound) {
+        var earlier = inbound.claim() == null ? mustFollow(inbound) : null;
+        if (earlier == null) return;
+        lock.lock();
+        try {
+            while (isBehind(inbound, earlier)) awaitAnEnd();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @SuppressWarnings("CatchingUnchecked") // its attempt decodes it again, and reports the failure
+    private @Nullable Predicate<Message<?>> mustFollow(InboundMessage inbound) {
+        try {
+            var message = inbound.content().message();
+            return message == null ? null : handler.mustFollow(message);
+        } catch (RuntimeException | Error e) {
+            return null;
+        }
+    }
+
+    /** Only its own thread may decode a delivery. Until then, it may be any message. */
+    private boolean isBehind(InboundMessage inbound, Predicate<Message<?>> earlier) {
+        for (var other : unfinished) {
+            if (other.equals(inbound)) return false;
+            var message = other.decoded();
+            if (message == null || earlier.test(message)) return true;
+        }
+        return false;
+    }
+
+    private void awaitAnEnd() {
+        try {
+            var unused = environment.awaitNanos(someEnded, LOOK_AGAIN.toNanos());
+        } catch (InterruptedException e) {
+            // The last handler has left it, or the consumer stops. Then no attempt begins after the wait.
+        }
+    }
+}

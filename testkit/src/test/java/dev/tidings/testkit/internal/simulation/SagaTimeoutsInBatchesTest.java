@@ -1,0 +1,101 @@
+package dev.tidings.testkit.internal.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.EventType;
+import dev.tidings.Subject;
+import dev.tidings.Subscription;
+import dev.tidings.saga.Outcome;
+import dev.tidings.saga.Saga;
+import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
+import dev.tidings.testkit.internal.simulation.Stage.IsOpen;
+import dev.tidings.testkit.internal.simulation.Stage.Open;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A reply that is in the saga's queue is in time, even if a batch has left it over. */
+class SagaTimeoutsInBatchesTest {
+
+    @EventType("visit.ended")
+    record Ended(@Subject String door, String how) {}
+
+    record Visit(String door) {}
+
+    private static final Duration LIMIT = ofSeconds(10);
+    private static final int THREADS = 4;
+
+    private final Map<String, String> ends = new HashMap<>();
+    private Stage.@Nullable Instance visits;
+    private int failures;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_timeout_does_not_overtake_a_reply_that_waits_behind_a_failing_one(boolean isDeadline) {
+        var stage = new Stage();
+        visits = stage.start("one", this::doors, builder -> builder.saga(visit(isDeadline)));
+        stage.passes(ofSeconds(1));
+
+        for (int i = 0; i < THREADS; i++) stage.publish(new BellPressed("slow" + i, 0));
+        stage.publish(new BellPressed("broken", 0), new BellPressed("punctual", 0));
+
+        stage.until(() -> ends.containsKey("punctual"));
+        assertThat(ends).containsEntry("punctual", "completed");
+    }
+
+    /** The slow replies hold all threads, so the two last ones form a batch. */
+    private Subscription doors(Stage.Instance instance) {
+        return Subscription.of(Stage.QUEUE)
+                .answer(Open.class, (message, tx) -> {
+                    var door = message.data().door();
+                    instance.waits(ofMillis(
+                            switch (door) {
+                                case "broken" -> 5_500;
+                                case "punctual" -> 6_000;
+                                default -> 2_000 + 500 * Integer.parseInt(door.substring("slow".length()));
+                            }));
+                    return new IsOpen(door);
+                })
+                .on(
+                        Ended.class,
+                        (message, tx) ->
+                                ends.put(message.data().door(), message.data().how()));
+    }
+
+    private Saga<Visit> visit(boolean isDeadline) {
+        var saga = Saga.named("visit", 1, Visit.class)
+                .startedBy(BellPressed.class, BellPressed::door, bell -> new Visit(bell.door()))
+                .step(
+                        "open",
+                        Open.class,
+                        s -> new Open(s.door()),
+                        step -> step.timeout(isDeadline ? LIMIT.multipliedBy(10) : LIMIT)
+                                .readOnly()
+                                .onReply((s, reply) -> replied(s)))
+                .completedBy(Ended.class, s -> new Ended(s.door(), "completed"))
+                .compensatedBy(Ended.class, (s, reason) -> new Ended(s.door(), reason));
+        return isDeadline ? saga.deadline(LIMIT) : saga;
+    }
+
+    private Outcome<Visit> replied(Visit visit) {
+        if (visit.door().startsWith("slow")) takes(ofSeconds(5));
+        if (!visit.door().equals("broken")) return Outcome.proceed(visit);
+        if (failures++ > 0) takes(LIMIT);
+        throw new IllegalStateException("the door is broken");
+    }
+
+    /** Stands for a slow database. */
+    private void takes(Duration time) {
+        try {
+            requireNonNull(visits).waits(time);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
