@@ -279,11 +279,8 @@ final class QueueConsumer {
         var gates = parts.gates();
         if (first.claim() == null && gates.pause().pass()) messages.addAll(workers.takeFresh(subscription.batch() - 1));
         var left = new LinkedHashSet<>(messages);
-        if (messages.size() > 1
-                && gates.rate().pass(messages.size())
-                && !gates.pause().isPaused()
-                && !isStopping())
-            for (var handled : gates.isolation().amongOthers(() -> batches.run(messages)))
+        if (messages.size() > 1 && gates.rate().pass(messages.size()) && mayBegin())
+            for (var handled : gates.isolation().amongOthers(() -> batches.run(messages, this::mayBegin)))
                 if (isSettled(handled)) left.remove(handled);
         for (var message : messages) {
             if (left.contains(message)) continue;
@@ -291,6 +288,10 @@ final class QueueConsumer {
             if (order != null && !isStopping()) order.ended(message);
         }
         handleEach(left);
+    }
+
+    private boolean mayBegin() {
+        return !parts.gates().pause().isPaused() && !isStopping();
     }
 
     /** Settles a message. If that fails, the message is handled again and found to be a duplicate. */

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,13 +72,16 @@ public final class BatchRunner {
 
     private record Item(InboundMessage inbound, Content content, Message<?> message) {}
 
-    /** @return the messages that took effect */
-    public List<InboundMessage> run(List<InboundMessage> messages) {
+    /**
+     * @param mayBegin asked before each transaction, because a stop or a pause can begin during an earlier one
+     * @return the messages that took effect
+     */
+    public List<InboundMessage> run(List<InboundMessage> messages, BooleanSupplier mayBegin) {
         return switch (calls.interception().sharing()) {
-            case ALL -> runTogether(messages);
+            case ALL -> runTogether(messages, mayBegin);
             case SAME_CONTEXT ->
                 byContext(messages).stream()
-                        .flatMap(same -> runTogether(same).stream())
+                        .flatMap(same -> runTogether(same, mayBegin).stream())
                         .toList();
             case NONE -> List.of();
         };
@@ -108,17 +112,19 @@ public final class BatchRunner {
 
     /** Each handler runs at most twice here: the messages before a failed one get one more transaction. */
     @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not leave the others unsettled
-    private List<InboundMessage> runTogether(List<InboundMessage> messages) {
+    private List<InboundMessage> runTogether(List<InboundMessage> messages, BooleanSupplier mayBegin) {
         if (messages.size() < 2 || Thread.currentThread().isInterrupted()) return List.of();
         var done = new ArrayList<InboundMessage>();
         try {
             var rest = receiver.unseen(plain(messages), Item::message);
-            while (rest.size() > 1) {
+            while (rest.size() > 1 && mayBegin.getAsBoolean()) {
                 int failed = new Run(rest).commitTo(done);
-                if (failed == NONE) break;
+                if (failed == NONE || !mayBegin.getAsBoolean()) break;
                 var before = plain(inbound(rest.subList(0, failed)));
                 if (before.size() > 1 && new Run(before).commitTo(done) != NONE) break;
-                rest = rest.subList(failed + 1, rest.size());
+                rest = rest.subList(failed + 1, rest.size()).stream()
+                        .filter(item -> isHere(item.inbound()))
+                        .toList();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -137,10 +143,14 @@ public final class BatchRunner {
     }
 
     /** A delivery that has gone must stay out, because it may be behind an earlier one that the broker has back. */
+    private static boolean isHere(InboundMessage inbound) {
+        return inbound.open() && !inbound.isRecalled();
+    }
+
     private static List<Item> plain(List<InboundMessage> messages) {
         var plain = new ArrayList<Item>();
         for (var inbound : messages) {
-            if (inbound.claim() != null || inbound.redelivered() || !inbound.open() || inbound.isRecalled()) continue;
+            if (inbound.claim() != null || inbound.redelivered() || !isHere(inbound)) continue;
             var content = inbound.contentForAttempt();
             if (content.message() != null && content.failure() == null)
                 plain.add(new Item(inbound, content, content.message()));

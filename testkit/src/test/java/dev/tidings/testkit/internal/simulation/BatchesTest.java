@@ -61,6 +61,29 @@ class BatchesTest {
     }
 
     @Test
+    void a_split_batch_begins_no_transaction_after_the_stop() {
+        var one = stage.start(
+                "one",
+                instance -> Subscription.of(Stage.QUEUE)
+                        .concurrency(1)
+                        .batched(8)
+                        .on(BellPressed.class, instance.opens((message, tx) -> {
+                            instance.waits(ofSeconds(1));
+                            if (message.data().time() == 3) throw new IllegalStateException("the bell is broken");
+                        })));
+        stage.publish(FIRST);
+        stage.until(() -> stage.begun().size() == 1);
+        publish(6);
+        stage.until(() -> stage.begun().size() == 4);
+
+        one.stopConsuming();
+
+        stage.until(one::hasStopped);
+        assertThat(stage.begun()).extracting(each -> each.bell().time()).containsExactly(0, 1, 2, 3);
+        assertThat(stage.broker().waiting(Stage.QUEUE)).isEqualTo(6);
+    }
+
+    @Test
     void a_failed_message_publishes_nothing() {
         handledBy((message, tx) -> {
             tx.publish(new Stage.DoorOpened("half open", message.data().time()));
