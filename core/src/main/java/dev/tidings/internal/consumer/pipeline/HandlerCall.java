@@ -115,6 +115,7 @@ public final class HandlerCall {
         private final Transactions.Begun begun;
         private boolean isTaken;
         private boolean isCommitting;
+        private boolean isOfFramework;
 
         Open(Transactions.Begun begun) {
             this.begun = begun;
@@ -131,7 +132,12 @@ public final class HandlerCall {
             return connection;
         }
 
+        /**
+         * A framework may have given the handler its connection already. In the line, it would then keep that connection
+         * from the handlers before it.
+         */
         private Connection connect() {
+            if (isOfFramework) return begun.get();
             var place = lines.toConnect().enter();
             try {
                 return begun.get();
@@ -146,6 +152,7 @@ public final class HandlerCall {
         @Override
         public @Nullable PendingBatch heldMessages(Function<Supplier<Connection>, PendingBatch> begin) {
             var shared = begun.heldMessages(begin);
+            isOfFramework = shared != null;
             // A framework that owns the transaction hands out its connection without asking here.
             if (shared != null && clock != null) get();
             if (shared != null) watched.hasConnection(true);
