@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +25,12 @@ record ReplyBatch(SagaStore store, Reply reply) implements JointHandler {
 
     /** Applies a reply to its locked saga. */
     interface Reply {
-        void to(SagaStore.Locked locked, Message<?> message, Transaction tx) throws Exception;
+        void to(SagaStore.Locked locked, Message<?> message, Transaction tx, Executor logging) throws Exception;
     }
 
     @Override
-    public Map<Integer, MessageHandler<Object>> prepare(List<Message<?>> messages, Connection transaction)
-            throws SQLException {
+    public Map<Integer, MessageHandler<Object>> prepare(
+            List<Message<?>> messages, Connection transaction, Executor afterCommit) throws SQLException {
         var firstReplies = new LinkedHashMap<UUID, Integer>();
         for (int i = 0; i < messages.size(); i++) {
             var saga = messages.get(i).data() instanceof SagaTimeout ? null : sagaOf(messages.get(i));
@@ -37,7 +38,8 @@ record ReplyBatch(SagaStore store, Reply reply) implements JointHandler {
         }
         var handlers = new HashMap<Integer, MessageHandler<Object>>();
         for (var locked : store.lockAllFree(transaction, List.copyOf(firstReplies.keySet())))
-            handlers.put(firstReplies.get(locked.saga().id()), (message, tx) -> reply.to(locked, message, tx));
+            handlers.put(
+                    firstReplies.get(locked.saga().id()), (message, tx) -> reply.to(locked, message, tx, afterCommit));
         return handlers;
     }
 

@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,11 +102,16 @@ final class SagaVersions {
 
     private <E, S extends Record> Subscription starts(
             SagaProcess<S> newest, SagaDefinition.Start<E, S> start, boolean mayShare) {
-        MessageHandler<E> begin = (message, tx) -> begin(newest, start, message, tx);
-        var subscription =
-                QueueSubscription.of(SagaQueues.starts(name)).atLeastOnce().on(start.event(), begin);
+        Function<Executor, MessageHandler<E>> begin =
+                logging -> (message, tx) -> begin(newest, start, message, tx, logging);
+        var subscription = QueueSubscription.of(SagaQueues.starts(name))
+                .atLeastOnce()
+                .on(start.event(), begin.apply(Runnable::run));
         return mayShare
-                ? batched(subscription, newest, (messages, transaction) -> forEach(messages, begin))
+                ? batched(
+                        subscription,
+                        newest,
+                        (messages, transaction, afterCommit) -> forEach(messages, begin.apply(afterCommit)))
                 : subscription;
     }
 
@@ -122,15 +129,19 @@ final class SagaVersions {
     }
 
     private <E, S extends Record> void begin(
-            SagaProcess<S> newest, SagaDefinition.Start<E, S> start, Message<? extends E> message, Transaction tx)
+            SagaProcess<S> newest,
+            SagaDefinition.Start<E, S> start,
+            Message<? extends E> message,
+            Transaction tx,
+            Executor logging)
             throws Exception {
         var id = ids.next();
         if (!newest.begin(id, start, message, tx)) {
-            log.info("duplicate skipped, {}; its {} began before", message, newest.saga());
+            logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));
             return;
         }
         contexts.keep(id, message, tx);
-        log.info("{} {} began with {}", newest.saga(), id, message);
+        logging.execute(() -> log.info("{} {} began with {}", newest.saga(), id, message));
     }
 
     private Subscription replies(SagaProcess<?> process, boolean mayShare) {
@@ -139,7 +150,7 @@ final class SagaVersions {
         var subscription =
                 QueueSubscription.of(SagaQueues.replies(process.saga())).atLeastOnce();
         for (var reply : replies) subscription = subscription.on(reply, new Replies(process));
-        var batch = new ReplyBatch(store, (locked, reply, tx) -> replied(process, locked, reply, tx));
+        var batch = new ReplyBatch(store, (locked, reply, tx, logging) -> replied(process, locked, reply, tx, logging));
         return mayShare ? batched(subscription, process, batch) : subscription;
     }
 
@@ -167,14 +178,19 @@ final class SagaVersions {
     private void replied(SagaProcess<?> process, Message<?> message, Transaction tx) throws Exception {
         var address = ReturnAddress.of(message);
         if (address == null) throw invalid("the reply does not name its saga");
-        replied(process, store.lock(tx.connection(), id(address)), message, tx);
+        replied(process, store.lock(tx.connection(), id(address)), message, tx, Runnable::run);
     }
 
-    private void replied(SagaProcess<?> process, SagaStore.@Nullable Locked locked, Message<?> message, Transaction tx)
+    private void replied(
+            SagaProcess<?> process,
+            SagaStore.@Nullable Locked locked,
+            Message<?> message,
+            Transaction tx,
+            Executor logging)
             throws Exception {
         var address = requireNonNull(ReturnAddress.of(message));
         if (locked == null || !process.isOf(locked.saga())) {
-            log.info("reply ignored, {}; there is no saga {}", message, address.saga());
+            logging.execute(() -> log.info("reply ignored, {}; there is no saga {}", message, address.saga()));
             return;
         }
         process.requireSteps(locked.saga()); // first, or the reply to a missing step would look invalid
@@ -187,8 +203,9 @@ final class SagaVersions {
         var after = process.advance(
                 locked.saga(), cause(process, address, message), cause(message, address), message.id(), tx);
         if (after == null)
-            log.info("reply ignored, {}; it is late or a duplicate for {} {}", message, process.saga(), address.saga());
-        else SagaLog.moved(locked.saga(), after, message);
+            logging.execute(() -> log.info(
+                    "reply ignored, {}; it is late or a duplicate for {} {}", message, process.saga(), address.saga()));
+        else logging.execute(() -> SagaLog.moved(locked.saga(), after, message));
     }
 
     private static SagaEvent cause(SagaProcess<?> process, ReturnAddress address, Message<?> message) {

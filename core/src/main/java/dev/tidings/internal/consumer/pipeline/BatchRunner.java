@@ -161,6 +161,7 @@ public final class BatchRunner {
     /** One transaction. */
     private final class Run {
         private final List<Item> items;
+        private final List<Runnable> logLines = new ArrayList<>();
         private volatile int failed = NONE; // a handler with a timeout has a thread of its own
 
         Run(List<Item> items) {
@@ -185,6 +186,7 @@ public final class BatchRunner {
             }
             done.addAll(inbound(handled));
             for (var item : handled) receiver.committed(item.message());
+            logLines.forEach(Runnable::run);
             report.handledTogether(messages(handled), began);
             return NONE;
         }
@@ -197,7 +199,9 @@ public final class BatchRunner {
 
         private List<Item> handleAll(UnitOfWork.Batch batch, HandlerCall call) throws Exception {
             var connection = batch.connection();
-            var prepared = joint == null ? null : joint.prepare(messages(items), connection);
+            var prepared = joint == null
+                    ? null
+                    : joint.prepare(messages(items), connection, line -> logLines.add(LogContext.kept(line)));
             var handled = new ArrayList<Item>();
             for (int i = 0; i < items.size(); i++) {
                 var item = items.get(i);

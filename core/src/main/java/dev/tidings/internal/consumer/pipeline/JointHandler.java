@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,11 @@ public interface JointHandler {
     /**
      * Prepares the transaction of a batch.
      *
+     * @param afterCommit takes log lines of the handlers. It drops them if the batch rolls back
      * @return the handler for each message, by its index. Messages without one are handled alone afterwards
      */
-    Map<Integer, MessageHandler<Object>> prepare(List<Message<?>> messages, Connection transaction) throws SQLException;
+    Map<Integer, MessageHandler<Object>> prepare(
+            List<Message<?>> messages, Connection transaction, Executor afterCommit) throws SQLException;
 
     /**
      * Returns which earlier deliveries of this instance must end before the message is handled; null for none. Such a

@@ -49,6 +49,22 @@ final class LogContext {
         }
     }
 
+    /** Returns logging that has the ids of this moment, whenever it runs. */
+    static Runnable kept(Runnable logging) {
+        var ids = MDC.getCopyOfContextMap();
+        if (ids == null) return logging;
+        return () -> {
+            var before = MDC.getCopyOfContextMap();
+            MDC.setContextMap(ids);
+            try {
+                logging.run();
+            } finally {
+                if (before == null) MDC.clear();
+                else MDC.setContextMap(before);
+            }
+        };
+    }
+
     private static void restore(String key, @Nullable String value) {
         if (value == null) MDC.remove(key);
         else MDC.put(key, value);
