@@ -32,6 +32,7 @@ public interface EventStore {
      * @throws StreamConflictException if the stream has another version than expected; nothing was appended
      * @throws dev.tidings.UnconfirmedException if the database did not answer, so that the events may be stored. With
      *     an exact version, a second call cannot store them twice
+     * @throws dev.tidings.UnavailableException itself if there was no connection; nothing was appended
      * @throws IllegalStateException in a handler, or in other work that has a {@link Transaction}: pass that one
      * @throws UnsupportedOperationException by default; the event store of Tidings supports it
      */

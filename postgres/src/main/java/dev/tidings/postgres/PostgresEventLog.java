@@ -1,5 +1,7 @@
 package dev.tidings.postgres;
 
+import dev.tidings.UnavailableException;
+import dev.tidings.UnconfirmedException;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.store.EventLog;
@@ -12,6 +14,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of {@code event}. */
@@ -109,7 +112,16 @@ final class PostgresEventLog implements EventLog {
     /** Needs no commit of its own, because only the last statement of an append writes events. */
     @Override
     public Appended appendAndCommit(Append append) {
-        return database.askPatiently(connection -> append(connection, append));
+        var began = new AtomicBoolean();
+        try {
+            return database.askPatiently(connection -> {
+                began.set(true);
+                return append(connection, append);
+            });
+        } catch (UnconfirmedException e) {
+            if (began.get()) throw e;
+            throw new UnavailableException("nothing was appended; " + e.getMessage(), e.getCause());
+        }
     }
 
     /** @return the new version; 0 if the stream has another version, or if another transaction has just created it */

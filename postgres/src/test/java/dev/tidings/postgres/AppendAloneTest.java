@@ -9,6 +9,7 @@ import dev.tidings.Personal;
 import dev.tidings.StoreException;
 import dev.tidings.Subject;
 import dev.tidings.Tidings;
+import dev.tidings.UnavailableException;
 import dev.tidings.UnconfirmedException;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StoredEvent;
@@ -16,9 +17,12 @@ import dev.tidings.eventstore.StreamConflictException;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.Tagged;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -107,6 +111,22 @@ class AppendAloneTest {
             assertThatThrownBy(append::join).hasCauseInstanceOf(UnconfirmedException.class);
             other.rollback();
         }
+    }
+
+    @Test
+    void an_append_that_gets_no_connection_is_not_in_doubt() {
+        var isDown = new AtomicBoolean();
+        var pool = BoundedCalls.proxy(DataSource.class, (method, arguments) -> {
+            if (isDown.get()) throw new SQLTransientConnectionException("no connection is available");
+            return BoundedCalls.invoke(world.dataSource(), method, arguments);
+        });
+        var tidings = world.start(application ->
+                application.store(PostgresStore.of(pool, world.schema())).types(Came.class));
+
+        isDown.set(true);
+        assertThatThrownBy(() -> tidings.events().append(ADA, ExpectedVersion.any(), List.of(new Came(1))))
+                .isExactlyInstanceOf(UnavailableException.class);
+        isDown.set(false);
     }
 
     @Test
