@@ -34,7 +34,8 @@ public interface Transactions {
 
     /**
      * Returns whether a rollback to a savepoint undoes all changes since then. Default true. False if a framework holds
-     * changes outside the connection until the commit, as a persistence context does.
+     * changes outside the connection until the commit, as a persistence context does. Tidings uses it only for the
+     * default of {@link #havePersistenceContext}.
      */
     default boolean goBackToSavepoints() {
         return true;
