@@ -1,12 +1,15 @@
 package dev.tidings.spring;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.PublishOptions;
 import dev.tidings.Publisher;
+import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
 import dev.tidings.spi.Transactions;
@@ -14,6 +17,8 @@ import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
 import java.util.ArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -223,6 +228,45 @@ class JpaTest {
 
                     return assertThat(seen).containsExactly("Fram");
                 }));
+    }
+
+    /** With these settings, Hibernate takes the connection at the first statement, and not through Tidings. */
+    @Test
+    void handlers_that_have_a_connection_do_not_wait_behind_those_that_need_one() {
+        int handlers = 30;
+        var calls = new AtomicInteger();
+        var begun = new CountDownLatch(handlers);
+        var holding = new CountDownLatch(POOL - 1); // one connection listens
+        var othersWait = new CountDownLatch(1);
+        var vessels = new AtomicReference<Vessels>();
+        var subscription = Subscription.of("many.queue").on(ShipSighted.class, (message, tx) -> {
+            boolean reads = calls.incrementAndGet() < POOL;
+            begun.countDown();
+            begun.await();
+            if (reads) {
+                requireNonNull(vessels.get()).count();
+                holding.countDown();
+            }
+            (reads ? othersWait : holding).await();
+        });
+        application()
+                .withPropertyValues(
+                        "spring.datasource.connection-fetch=eager",
+                        "spring.datasource.hikari.auto-commit=false",
+                        "spring.datasource.hikari.connection-timeout=600000",
+                        "spring.jpa.properties.hibernate.connection.provider_disables_autocommit=true")
+                .withBean(Subscription.class, () -> subscription)
+                .run(context -> {
+                    vessels.set(context.getBean(Vessels.class));
+                    var pool = context.getBean(HikariDataSource.class).getHikariPoolMXBean();
+                    for (int i = 0; i < handlers; i++) harbour.publish(ShipSighted.called("ship" + i));
+                    await().until(() -> holding.getCount() == 0 && pool.getThreadsAwaitingConnection() >= 16);
+                    othersWait.countDown();
+
+                    var broker = harbour.broker();
+                    await().until(() -> broker.waiting("many.queue") + broker.unsettled("many.queue") == 0);
+                    assertThat(calls).hasValue(handlers);
+                });
     }
 
     private int idleInTransaction() {
