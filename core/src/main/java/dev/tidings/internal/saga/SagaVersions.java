@@ -21,10 +21,8 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.store.SagaStore;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -107,19 +105,7 @@ final class SagaVersions {
         var subscription = QueueSubscription.of(SagaQueues.starts(name))
                 .atLeastOnce()
                 .on(start.event(), begin.apply(Runnable::run));
-        return mayShare
-                ? batched(
-                        subscription,
-                        newest,
-                        (messages, transaction, afterCommit) -> forEach(messages, begin.apply(afterCommit)))
-                : subscription;
-    }
-
-    @SuppressWarnings("unchecked") // the queue has only this handler
-    private static Map<Integer, MessageHandler<Object>> forEach(List<Message<?>> messages, MessageHandler<?> handler) {
-        var all = new HashMap<Integer, MessageHandler<Object>>();
-        for (int i = 0; i < messages.size(); i++) all.put(i, (MessageHandler<Object>) handler);
-        return all;
+        return mayShare ? batched(subscription, newest, new StartBatch<>(start, begin)) : subscription;
     }
 
     /** A local step is a handler of the application. It may be slow, or lock rows, so it keeps its own transaction. */

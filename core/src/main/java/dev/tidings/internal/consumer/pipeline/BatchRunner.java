@@ -18,6 +18,7 @@ import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,7 @@ public final class BatchRunner {
         if (messages.size() < 2 || Thread.currentThread().isInterrupted()) return List.of();
         var done = new ArrayList<InboundMessage>();
         try {
-            var rest = receiver.unseen(plain(messages), Item::message);
+            var rest = inOrderOfLocks(receiver.unseen(plain(messages), Item::message));
             while (rest.size() > 1 && mayBegin.getAsBoolean()) {
                 int failed = new Run(rest).commitTo(done);
                 if (failed == NONE || !mayBegin.getAsBoolean()) break;
@@ -132,6 +133,14 @@ public final class BatchRunner {
             log.info("batch failed, queue={} messages={}; retry one by one: {}", queue, messages.size(), LogText.of(e));
         }
         return done;
+    }
+
+    private List<Item> inOrderOfLocks(List<Item> items) {
+        var handler = joint;
+        if (handler == null) return items;
+        return items.stream()
+                .sorted(Comparator.comparing(item -> handler.lockOf(item.message())))
+                .toList();
     }
 
     private static List<InboundMessage> inbound(List<Item> items) {

@@ -25,6 +25,11 @@ public interface JointHandler {
     Map<Integer, MessageHandler<Object>> prepare(
             List<Message<?>> messages, Connection transaction, Executor afterCommit) throws SQLException;
 
+    /** Returns the text by which a batch sorts its messages, so that all batches wait for their locks in one order. */
+    default String lockOf(Message<?> message) {
+        return "";
+    }
+
     /**
      * Returns which earlier deliveries of this instance must end before the message is handled; null for none. Such a
      * message must get no handler from {@link #prepare}.

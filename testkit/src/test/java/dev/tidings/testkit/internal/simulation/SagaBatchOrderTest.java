@@ -14,14 +14,17 @@ import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
 import dev.tidings.testkit.internal.simulation.Stage.IsOpen;
 import dev.tidings.testkit.internal.simulation.Stage.Open;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A reply that is in the saga's queue is in time, even if a batch has left it over. */
-class SagaTimeoutsInBatchesTest {
+/** The order of the messages that share the transactions of a saga. */
+class SagaBatchOrderTest {
 
     @EventType("visit.ended")
     record Ended(@Subject String door, String how) {}
@@ -47,6 +50,33 @@ class SagaTimeoutsInBatchesTest {
 
         stage.until(() -> ends.containsKey("punctual"));
         assertThat(ends).containsEntry("punctual", "completed");
+    }
+
+    @Test
+    void a_batch_begins_its_sagas_in_the_order_of_their_keys() {
+        var stage = new Stage();
+        var begun = new ArrayList<String>();
+        var saga = Saga.named("visit", 1, Visit.class)
+                .startedBy(BellPressed.class, BellPressed::door, bell -> {
+                    begun.add(bell.door());
+                    if (bell.door().startsWith("slow")) takes(LIMIT);
+                    return new Visit(bell.door());
+                })
+                .step("open", Open.class, s -> new Open(s.door()), step -> step.readOnly());
+        visits = stage.start(
+                "one",
+                instance -> Subscription.of(Stage.QUEUE).answer(Open.class, (message, tx) -> new IsOpen("any")),
+                builder -> builder.saga(saga));
+        for (int i = 0; i < THREADS; i++) {
+            stage.passes(ofSeconds(1));
+            stage.publish(new BellPressed("slow" + i, 0));
+        }
+        stage.until(() -> begun.size() == THREADS);
+
+        for (var door : List.of("side", "back", "front")) stage.publish(new BellPressed(door, 0));
+
+        stage.until(() -> begun.size() == THREADS + 3);
+        assertThat(begun).endsWith("back", "front", "side");
     }
 
     /** The slow replies hold all threads, so the two last ones form a batch. */
