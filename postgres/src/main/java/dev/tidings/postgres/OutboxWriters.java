@@ -16,6 +16,9 @@ final class OutboxWriters {
     /**
      * Selects the lowest transaction id of the writers; null without writers. The view is not read at one instant, so a
      * writer that shows no id counts as 0.
+     *
+     * <p>It widens the ids to 64 bits without {@code age()}. That function keeps the next id from its first call in a
+     * transaction, and a claim in the same transaction would then report an {@code xmax} from before its snapshot.
      */
     private static final String OLDEST = """
         with locks as materialized (
@@ -23,10 +26,10 @@ final class OutboxWriters {
              where granted and (locktype = 'transactionid' and mode = 'ExclusiveLock'
                    or relation = '{schema}.outbox'::regclass and mode = 'RowExclusiveLock'
                       and database = (select oid from pg_database where datname = current_database())))
-        select min(coalesce(s.xmax::text::bigint + age(s.xmax::xid) - age(id.transactionid), 0))
+        select min(coalesce(s.xmax + (((id.transactionid::text::bigint - s.xmax) << 32) >> 32), 0))
           from locks writer
           left join locks id on id.virtualtransaction = writer.virtualtransaction and id.relation is null
-         cross join (select pg_snapshot_xmax(pg_current_snapshot()) as xmax) s
+         cross join (select pg_snapshot_xmax(pg_current_snapshot())::text::bigint as xmax) s
          where writer.relation is not null""";
 
     /** Missing ids are cheap to ask for, and reading all locks of the server is not. */

@@ -90,6 +90,7 @@ begin
                                   where o.lane = m.lane and o.id > m.after and o.held_until is null
                                   order by o.id limit lane_limit) o),
         -- No row if the bodies are too large, or if a lane may have more rows for which the others leave room.
+        -- age() must run only if this query answers: it keeps its first reference, and outbox_claim takes a new snapshot.
         suits as materialized (
             select pg_snapshot_xmin(pg_current_snapshot())::text::bigint as xmin,
                    pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid) as xmax,

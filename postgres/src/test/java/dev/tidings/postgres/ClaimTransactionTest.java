@@ -1,0 +1,81 @@
+package dev.tidings.postgres;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.spi.store.Lane;
+import dev.tidings.spi.store.OutboxRecord;
+import dev.tidings.spi.store.OutboxRecords.Limit;
+import dev.tidings.spi.store.OutboxRecords.Position;
+import dev.tidings.spi.store.OutboxRecords.Sweep;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** If the pool has a stricter isolation level, all statements of a claim share one transaction. */
+class ClaimTransactionTest {
+
+    @RegisterExtension
+    final World world = new World();
+
+    private final AtomicReference<Database.@Nullable Work<Boolean>> beforeNextClaim = new AtomicReference<>();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TRANSACTION_READ_COMMITTED", "TRANSACTION_SERIALIZABLE"})
+    void a_writer_that_begins_between_the_look_and_the_claim_keeps_its_gap_open(String level) throws SQLException {
+        var pool = world.pool(settings -> settings.setTransactionIsolation(level));
+        var outbox = PostgresStore.of(intercepted(pool), world.schema()).outbox();
+        long epoch = requireNonNull(
+                outbox.lanes().take("me", Lane.COUNT, Mover.LEASE).get(0));
+        var searching = List.of(new Position(0, epoch, 1, List.of(), new Sweep(0, 1)));
+        var limit = new Limit(10, 1_000);
+        try (var early = world.dataSource().getConnection();
+                var late = world.dataSource().getConnection()) {
+            write(early);
+            outbox.records().claim("me", searching, limit);
+            beforeNextClaim.set(unused -> {
+                write(late);
+                world.execute(DeadRows.insert(1));
+                return true;
+            });
+
+            var showsGap = outbox.records().claim("me", searching, limit);
+            early.rollback();
+            var next = outbox.records().claim("me", searching, limit);
+
+            assertThat(showsGap.rows()).extracting(OutboxRecord::id).containsExactly(3L);
+            assertThat(next.xmin()).isLessThan(showsGap.xmax());
+            late.rollback();
+        }
+    }
+
+    private void write(Connection connection) throws SQLException {
+        connection.setAutoCommit(false);
+        try (var statement = connection.createStatement()) {
+            statement.execute("select pg_current_xact_id()");
+            statement.execute(DeadRows.insert(1).replace("{schema}", world.schema()));
+        }
+    }
+
+    private DataSource intercepted(DataSource pool) {
+        return BoundedCalls.proxy(DataSource.class, (method, arguments) -> {
+            var result = BoundedCalls.invoke(pool, method, arguments);
+            return result instanceof Connection connection ? intercepted(connection) : result;
+        });
+    }
+
+    private Connection intercepted(Connection connection) {
+        return BoundedCalls.proxy(Connection.class, (method, arguments) -> {
+            boolean isClaim = arguments != null && arguments[0] instanceof String sql && sql.contains("outbox_claim");
+            var work = isClaim ? beforeNextClaim.getAndSet(null) : null;
+            if (work != null) work.with(connection);
+            return BoundedCalls.invoke(connection, method, arguments);
+        });
+    }
+}
