@@ -82,7 +82,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
 
     @Override
     public Claim claim(String owner, List<Position> positions, Limit limit) throws SQLException {
-        return database.call(connection -> {
+        var claimed = database.call(connection -> {
             long oldestWriter = writers.oldestBefore(connection, positions);
             try (var statement = connection.prepareStatement(claim)) {
                 int i = 0;
@@ -98,10 +98,11 @@ final class PostgresOutboxRecords implements OutboxRecords {
                 statement.setInt(++i, limit.rows());
                 statement.setLong(++i, limit.bytes());
                 var answer = claimed(statement, limit, oldestWriter);
-                requireKnown(connection, owner, answer.server());
-                return answer.claim();
+                checkServer(connection, owner, answer.server());
+                return answer;
             }
         });
+        return known(owner, claimed);
     }
 
     /** The driver sends arrays of primitives in binary form, which the server need not parse. */
@@ -119,9 +120,9 @@ final class PostgresOutboxRecords implements OutboxRecords {
         return array;
     }
 
-    private record Answer(long server, Claim claim) {}
+    private record Answer<T>(long server, T value) {}
 
-    private void requireKnown(Connection connection, String owner, long server) throws SQLException {
+    private void checkServer(Connection connection, String owner, long server) throws SQLException {
         if (servers.isAnother(owner, server)) {
             try (var statement = connection.prepareStatement(expel)) {
                 statement.setString(1, owner);
@@ -129,7 +130,12 @@ final class PostgresOutboxRecords implements OutboxRecords {
             }
         }
         sequences.nowAndThen(connection, server);
-        servers.arriveAt(owner, server);
+    }
+
+    /** Throws on another server. Call it after the commit, because a failure before would roll {@link #EXPEL} back. */
+    private <T> T known(String owner, Answer<T> answer) throws SQLException {
+        servers.arriveAt(owner, answer.server());
+        return answer.value();
     }
 
     private static List<OutboxRecord.Key> wanted(List<Position> positions) {
@@ -139,7 +145,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
         return keys;
     }
 
-    private Answer claimed(PreparedStatement statement, Limit limit, long oldestWriter) throws SQLException {
+    private Answer<Claim> claimed(PreparedStatement statement, Limit limit, long oldestWriter) throws SQLException {
         long server = 0;
         long xmin = 0;
         long xmax = 0;
@@ -161,7 +167,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
         }
         writers.saw(xmin, xmax);
         xmin = Math.max(xmin, Math.min(oldestWriter, xmax));
-        return new Answer(server, new Claim(xmin, xmax, came == wanted && swept < limit.rows(), records));
+        return new Answer<>(server, new Claim(xmin, xmax, came == wanted && swept < limit.rows(), records));
     }
 
     private static OutboxRecord record(ResultSet row) throws SQLException {
@@ -277,7 +283,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
 
     @Override
     public List<Floor> takeFloors(String owner, Collection<Integer> lanes) throws SQLException {
-        return database.call(connection -> {
+        Answer<List<Floor>> taken = database.call(connection -> {
             long server = 0;
             var floors = new ArrayList<Floor>();
             try (var statement = connection.prepareStatement(takeFloors)) {
@@ -291,8 +297,9 @@ final class PostgresOutboxRecords implements OutboxRecords {
                     }
                 }
             }
-            requireKnown(connection, owner, server); // a floor is a position, too
-            return floors;
+            checkServer(connection, owner, server); // a floor is a position, too
+            return new Answer<>(server, floors);
         });
+        return known(owner, taken);
     }
 }

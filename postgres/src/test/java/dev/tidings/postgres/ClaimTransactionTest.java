@@ -2,6 +2,7 @@ package dev.tidings.postgres;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.OutboxRecord;
@@ -25,6 +26,7 @@ class ClaimTransactionTest {
     final World world = new World();
 
     private final AtomicReference<Database.@Nullable Work<Boolean>> beforeNextClaim = new AtomicReference<>();
+    private boolean hasRestarted;
 
     @ParameterizedTest
     @ValueSource(strings = {"TRANSACTION_READ_COMMITTED", "TRANSACTION_SERIALIZABLE"})
@@ -55,6 +57,21 @@ class ClaimTransactionTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"TRANSACTION_READ_COMMITTED", "TRANSACTION_SERIALIZABLE"})
+    void a_claim_on_another_server_ends_the_leases(String level) throws SQLException {
+        var pool = world.pool(settings -> settings.setTransactionIsolation(level));
+        var outbox = PostgresStore.of(intercepted(pool), world.schema()).outbox();
+        outbox.lanes().take("me", Lane.COUNT, Mover.LEASE);
+        var limit = new Limit(10, 1_000);
+        outbox.records().claim("me", List.of(), limit);
+        hasRestarted = true;
+
+        assertThatThrownBy(() -> outbox.records().claim("me", List.of(), limit)).hasMessageContaining("another server");
+
+        assertThat(outbox.lanes().renew("me", Mover.LEASE).held().size()).isZero();
+    }
+
     private void write(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
         try (var statement = connection.createStatement()) {
@@ -75,6 +92,8 @@ class ClaimTransactionTest {
             boolean isClaim = arguments != null && arguments[0] instanceof String sql && sql.contains("outbox_claim");
             var work = isClaim ? beforeNextClaim.getAndSet(null) : null;
             if (work != null) work.with(connection);
+            if (hasRestarted && arguments != null && arguments[0] instanceof String sql)
+                arguments[0] = sql.replace("pg_postmaster_start_time()", "now()");
             return BoundedCalls.invoke(connection, method, arguments);
         });
     }
