@@ -69,7 +69,7 @@ final class HeldWrites {
     }
 
     /**
-     * @throws SQLException if the commit has failed, or may have happened
+     * @throws SQLException if the commit has failed or may have happened, and after a timeout
      * @throws RuntimeException if a write has failed
      */
     void send(boolean commits) throws SQLException {
@@ -78,6 +78,8 @@ final class HeldWrites {
             while (writes.size() - sent > MOST_JOINED) sent = sendEqualOnes(sent);
             sendJoined(writes.subList(sent, writes.size()), commits);
         } catch (SQLException e) {
+            // Only then does the caller end the silent session, which keeps its locks.
+            if (NetworkTimeouts.isTimeout(e)) throw e;
             // A failed commit ends the transaction. Only a failed write leaves it open.
             if (commits && session.getTransactionState() != TransactionState.FAILED) throw e;
             throw failure(e);

@@ -116,7 +116,7 @@ final class NetworkTimeouts {
                 new SocketTimeoutException());
     }
 
-    private static boolean isTimeout(SQLException failure) {
+    static boolean isTimeout(SQLException failure) {
         for (var each : failure) if (each instanceof SocketTimeoutException) return true;
         return false;
     }

@@ -10,7 +10,13 @@ import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
+import dev.tidings.UnconfirmedException;
+import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.spi.store.InboxKey;
 import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +94,25 @@ class SilentConnectionsTest {
             await().until(() ->
                     world.count("select count(*) from pg_locks where relation = '{schema}.effect'::regclass") == 0);
         }
+    }
+
+    @Test
+    void a_held_write_that_meets_the_connections_own_timeout_has_its_session_ended() {
+        // Behind a wrapper, held writes leave before the commit.
+        var store = PostgresStore.of(new UncertainCommits(pool).dataSource(), world.schema());
+        var key = new InboxKey("effects.queue", URI.create("urn:tidings:test"), "chair", Instant.EPOCH);
+
+        assertThatThrownBy(() -> store.transactions().call(tx -> {
+                    world.effect(tx, "chair", "mover");
+                    line.silenceAt(".inbox (");
+                    tx.get().setNetworkTimeout(Runnable::run, 100);
+                    return LastWrites.held(tx.get(), () -> store.inbox().add(tx.get(), List.of(key)));
+                }))
+                .isInstanceOf(UnavailableException.class)
+                .isNotInstanceOf(UnconfirmedException.class);
+
+        await().until(() -> store.outboxView().waiting(1) == 0 // each call of the store ends such sessions
+                && world.count("select count(*) from pg_locks where relation = '{schema}.effect'::regclass") == 0);
     }
 
     @EventType("thing.noted")
