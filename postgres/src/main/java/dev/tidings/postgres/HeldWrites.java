@@ -26,6 +26,7 @@ final class HeldWrites {
     private final Connection connection;
     private final BaseConnection session;
     private final List<Write> writes = new ArrayList<>();
+    private boolean hasFailed;
 
     /**
      * @param connection of the pool
@@ -64,8 +65,15 @@ final class HeldWrites {
         return session.getTransactionState() == TransactionState.IDLE;
     }
 
+    /** Call it at a rollback. */
     void drop() {
         writes.clear();
+        hasFailed = false;
+    }
+
+    /** A write may fail before the server sees it, as with a value that cannot be bound. The server would commit then. */
+    void requireCommittable() {
+        if (hasFailed) throw new IllegalStateException(FAILED + ", but the work continued. Nothing was committed.");
     }
 
     /**
@@ -73,10 +81,13 @@ final class HeldWrites {
      * @throws RuntimeException if a write has failed
      */
     void send(boolean commits) throws SQLException {
+        boolean hadFailed = hasFailed;
+        hasFailed = true;
         try {
             int sent = 0;
             while (writes.size() - sent > MOST_JOINED) sent = sendEqualOnes(sent);
             sendJoined(writes.subList(sent, writes.size()), commits);
+            hasFailed = hadFailed;
         } catch (SQLException e) {
             // Only then does the caller end the silent session, which keeps its locks.
             if (NetworkTimeouts.isTimeout(e)) throw e;

@@ -100,6 +100,7 @@ final class LentConnection implements BoundedCalls.Calls {
 
     private void commit() throws SQLException {
         var writes = held;
+        if (writes != null) writes.requireCommittable();
         if (writes != null && !writes.isEmpty() && !mayCommitWith(writes)) sendHeld();
         Duration timeout = isRepeatable ? BoundedCalls.QUICK : NetworkTimeouts.LONGEST;
         timeouts.within(timeout, timeout, connection, open -> {

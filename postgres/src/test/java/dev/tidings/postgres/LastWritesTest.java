@@ -11,6 +11,7 @@ import dev.tidings.UnavailableException;
 import dev.tidings.UnconfirmedException;
 import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.postgres.Orders.Placed;
+import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.KeptSaga;
 import java.sql.SQLException;
@@ -138,6 +139,24 @@ class LastWritesTest {
                     return LastWrites.held(tx.get(), () -> store.sagaStore().change(tx.get(), stale, null));
                 }))
                 .hasStackTraceContaining("changed by another transaction");
+        assertThat(world.effects("step")).isZero();
+    }
+
+    @Test
+    void a_write_that_fails_in_the_client_keeps_the_commit_from_running_even_if_the_work_goes_on() {
+        var store = world.store();
+        var unstorable = Answers.Entry.EMPTY.done(new Answers.Answer("done", "{\"note\":\"\\u0000\"}"));
+
+        assertThatThrownBy(() -> store.transactions().call(tx -> {
+                    world.effect(tx, "step", "any");
+                    LastWrites.held(tx.get(), () -> {
+                        store.answers().keep(tx.get(), "saga", "step", unstorable);
+                        return true;
+                    });
+                    assertThatThrownBy(() -> world.effect(tx, "next", "any")).hasMessageContaining("NUL");
+                    return true;
+                }))
+                .hasMessageContaining("Nothing was committed");
         assertThat(world.effects("step")).isZero();
     }
 
