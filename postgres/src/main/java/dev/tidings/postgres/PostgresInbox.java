@@ -28,7 +28,7 @@ final class PostgresInbox implements Inbox {
     private static final String LOOK = "select {schema}.inbox_lookup(?, ?, ?, ?, ?)";
 
     private static final String LOOK_FOR_ALL =
-            "select {schema}.inbox_lookup_all(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[], ?)";
+            "select {schema}.inbox_lookup_all(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[], ?::boolean[])";
 
     /** If another transaction is inserting the same key, this waits for its end. */
     private static final String ADD = "insert into {schema}.inbox (consumer, source, id, time) values (?, ?, ?, ?)";
@@ -61,12 +61,11 @@ final class PostgresInbox implements Inbox {
 
     @Override
     public List<DeduplicationResult> look(List<Sought> messages) throws SQLException {
-        boolean searches = messages.stream().anyMatch(each -> InboxRows.needsSearch(each.key()));
-        boolean isUsual = messages.size() == 1 && !searches;
+        boolean isUsual = messages.size() == 1 && !needsSearch(messages.getFirst());
         return database.call(connection -> {
             try (var statement = connection.prepareStatement(isUsual ? look : lookForAll)) {
                 if (isUsual) bind(statement, messages.getFirst());
-                else bind(statement, messages, searches);
+                else bind(statement, messages);
                 var sightings = new ArrayList<DeduplicationResult>(messages.size());
                 try (var rows = statement.executeQuery()) {
                     while (rows.next()) sightings.add(DeduplicationResult.valueOf(rows.getString(1)));
@@ -80,10 +79,14 @@ final class PostgresInbox implements Inbox {
         statement.setString(bindOne(statement, 0, message.key()) + 1, message.subject());
     }
 
-    private static void bind(PreparedStatement statement, List<Sought> messages, boolean searches) throws SQLException {
+    private static void bind(PreparedStatement statement, List<Sought> messages) throws SQLException {
         int i = bindAll(statement, 0, messages.stream().map(Sought::key).toList());
         statement.setArray(++i, SqlArrays.of(statement.getConnection(), "text", messages, Sought::subject));
-        statement.setBoolean(++i, searches);
+        statement.setArray(++i, SqlArrays.of(statement.getConnection(), "bool", messages, PostgresInbox::needsSearch));
+    }
+
+    private static boolean needsSearch(Sought message) {
+        return InboxRows.needsSearch(message.key());
     }
 
     @Override

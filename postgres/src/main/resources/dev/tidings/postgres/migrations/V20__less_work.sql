@@ -6,16 +6,17 @@ begin
     raise exception '%', why;
 end $$;
 
--- Answers as inbox_lookup does, for many messages in their order. With "searches", it finds a copy whatever its time
--- was, as inbox_knows does. Subqueries with a limit keep the planner from reading a whole table for all messages.
+-- Answers as inbox_lookup does, for many messages in their order. Where "searches" is true, it finds a copy whatever
+-- its time was, as inbox_knows does. Subqueries with a limit keep the planner from reading a whole table for all messages.
 create function inbox_lookup_all(
-    consumers text[], sources text[], ids text[], times timestamptz[], subjects text[], searches boolean) returns setof text
+    consumers text[], sources text[], ids text[], times timestamptz[], subjects text[], searches boolean[]) returns setof text
     language plpgsql stable set search_path from current
     set enable_seqscan = off set enable_bitmapscan = off set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
     seen boolean[];
+    searched int;
 begin
-    if searches then
+    if true = all(searches) then
         seen := array(select (select true from inbox i
                                where i.consumer = k.consumer and i.source = k.source and i.id = k.id limit 1)
                         from unnest(consumers, sources, ids) with ordinality k(consumer, source, id, ord) order by k.ord);
@@ -25,6 +26,10 @@ begin
                                limit 1)
                         from unnest(consumers, sources, ids, times) with ordinality k(consumer, source, id, time, ord)
                        order by k.ord);
+        -- A search reads each partition, so one message must not bring it on all the others.
+        foreach searched in array array_positions(searches, true) loop
+            seen[searched] := inbox_knows(consumers[searched], sources[searched], ids[searched]);
+        end loop;
     end if;
     return query
     select case when k.is_seen then 'SEEN'
