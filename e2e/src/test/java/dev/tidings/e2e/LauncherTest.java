@@ -30,7 +30,7 @@ class LauncherTest {
                 .results()
                 .toList();
 
-        assertThat(started).hasSize(5).allSatisfy(start -> {
+        assertThat(started).hasSize(6).allSatisfy(start -> {
             var file = start.group(2).replace('.', '/') + ".java";
             assertThat(Path.of("..", start.group(1), "src", "main", "java", file))
                     .exists();
