@@ -1,7 +1,5 @@
 package dev.tidings.internal.saga;
 
-import java.util.concurrent.Executor;
-import java.util.function.Function;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
@@ -9,16 +7,20 @@ import java.sql.Connection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Begins several sagas in one transaction. A duplicate waits for the transaction of its original. So the batch goes in
  * the order of the keys, or two batches could wait for each other.
  */
-record StartBatch<E>(SagaDefinition.Start<E, ?> start, Function<Executor, MessageHandler<E>> begin) implements JointHandler {
+record StartBatch<E>(SagaDefinition.Start<E, ?> start, Function<Executor, MessageHandler<E>> begin)
+        implements JointHandler {
 
     @Override
     @SuppressWarnings("unchecked") // the queue has only this handler
-    public Map<Integer, MessageHandler<Object>> prepare(List<Message<?>> messages, Connection transaction, Executor afterCommit) {
+    public Map<Integer, MessageHandler<Object>> prepare(
+            List<Message<?>> messages, Connection transaction, Executor afterCommit) {
         var handler = (MessageHandler<Object>) begin.apply(afterCommit);
         var all = new HashMap<Integer, MessageHandler<Object>>();
         for (int i = 0; i < messages.size(); i++) all.put(i, handler);
