@@ -1,5 +1,6 @@
 package dev.tidings.internal.saga;
 
+import java.util.HashSet;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
@@ -12,7 +13,8 @@ import java.util.function.Function;
 
 /**
  * Begins several sagas in one transaction. A duplicate waits for the transaction of its original. So the batch goes in
- * the order of the keys, or two batches could wait for each other.
+ * the order of the keys, or two batches could wait for each other. Only the first start of a key joins, because a store
+ * need not find the instance that its own transaction has begun.
  */
 record StartBatch<E>(SagaDefinition.Start<E, ?> start, Function<Executor, MessageHandler<E>> begin)
         implements JointHandler {
@@ -23,7 +25,8 @@ record StartBatch<E>(SagaDefinition.Start<E, ?> start, Function<Executor, Messag
             List<Message<?>> messages, Connection transaction, Executor afterCommit) {
         var handler = (MessageHandler<Object>) begin.apply(afterCommit);
         var all = new HashMap<Integer, MessageHandler<Object>>();
-        for (int i = 0; i < messages.size(); i++) all.put(i, handler);
+        var keys = new HashSet<String>();
+        for (int i = 0; i < messages.size(); i++) if (keys.add(lockOf(messages.get(i)))) all.put(i, handler);
         return all;
     }
 
