@@ -60,11 +60,6 @@ final class HeldWrites {
         return writes.isEmpty();
     }
 
-    /** Returns whether the transaction has sent no statement yet. */
-    boolean areAlone() {
-        return session.getTransactionState() == TransactionState.IDLE;
-    }
-
     /** Call it at a rollback. */
     void drop() {
         writes.clear();
@@ -117,7 +112,7 @@ final class HeldWrites {
         if (joined.isEmpty()) return;
         var sql = new StringJoiner(";");
         for (var write : joined) sql.add(write.sql());
-        if (commits) sql.add("commit");
+        if (commits) sql.add("COMMIT");
         try (var statement = connection.prepareStatement(sql.toString())) {
             int bound = 0;
             for (var write : joined) bound = write.binding().bind(statement, bound);

@@ -101,7 +101,7 @@ final class LentConnection implements BoundedCalls.Calls {
     private void commit() throws SQLException {
         var writes = held;
         if (writes != null) writes.requireCommittable();
-        if (writes != null && !writes.isEmpty() && !mayCommitWith(writes)) sendHeld();
+        if (writes != null && !writes.isEmpty() && !mayJoinCommit()) sendHeld();
         Duration timeout = isRepeatable ? BoundedCalls.QUICK : NetworkTimeouts.LONGEST;
         timeouts.within(timeout, timeout, connection, open -> {
             if (writes != null && !writes.isEmpty()) writes.send(true);
@@ -110,12 +110,9 @@ final class LentConnection implements BoundedCalls.Calls {
         });
     }
 
-    /**
-     * The first statement of a transaction finds a connection that went silent in the pool. So it must not get the long
-     * timeout of a commit that cannot be repeated.
-     */
-    private boolean mayCommitWith(HeldWrites writes) throws SQLException {
-        return (isRepeatable || !writes.areAlone()) && isPlain();
+    /** A commit that cannot be repeated has a long timeout. With it, a silent write would keep its locks for minutes. */
+    private boolean mayJoinCommit() throws SQLException {
+        return isRepeatable && isPlain();
     }
 
     /** Another wrapper may do something of its own in {@code commit()}, or prevent the commit. */

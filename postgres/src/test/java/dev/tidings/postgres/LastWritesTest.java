@@ -14,7 +14,9 @@ import dev.tidings.postgres.Orders.Placed;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.KeptSaga;
+import java.net.URI;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -160,8 +162,12 @@ class LastWritesTest {
         assertThat(world.effects("step")).isZero();
     }
 
+    /** The key in the inbox makes the transaction repeatable, as that of a handler is. */
     private void move(Tidings tidings, int events) {
+        var key = new InboxKey(
+                QUEUE, URI.create("urn:tidings:test"), UUID.randomUUID().toString(), Instant.now());
         tidings.inTransaction(tx -> {
+            world.store().inbox().add(tx.connection(), List.of(key));
             world.effect(tx::connection, "chair", "any");
             for (int i = 0; i < events; i++) tx.publish(new Moved("chair", i));
         });

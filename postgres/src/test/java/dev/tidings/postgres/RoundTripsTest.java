@@ -39,22 +39,14 @@ class RoundTripsTest {
     private int number;
 
     @Test
-    void a_transaction_sends_its_event_with_its_commit() throws Exception {
+    void a_transaction_adds_one_insert_for_its_events_and_its_commit() throws Exception {
         var tidings = start(application -> application.types(Moved.class));
 
         assertThat(fewestHere(() -> tidings.inTransaction(tx -> {
                     work(tx);
-                    tx.publish(next());
+                    tx.publishAll(List.of(next(), next()));
                 })))
-                .isEqualTo(2);
-    }
-
-    @Test
-    void an_event_without_other_work_has_its_insert_and_its_commit() throws Exception {
-        var tidings = start(application -> application.types(Moved.class));
-
-        assertThat(fewestHere(() -> tidings.inTransaction(tx -> tx.publish(next()))))
-                .isEqualTo(2);
+                .isEqualTo(3);
     }
 
     @Test

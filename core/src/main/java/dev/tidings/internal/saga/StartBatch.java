@@ -1,11 +1,11 @@
 package dev.tidings.internal.saga;
 
-import java.util.HashSet;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import java.sql.Connection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
