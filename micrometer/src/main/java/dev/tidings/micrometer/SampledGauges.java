@@ -4,14 +4,13 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Trouble;
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.micrometer.GaugeRows.Row;
 import dev.tidings.spi.monitoring.QueueSample;
 import dev.tidings.spi.monitoring.QueueSample.Certainty;
 import dev.tidings.spi.monitoring.Sample;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Backlog.Place;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,16 +31,16 @@ final class SampledGauges {
 
     private static final Set<Place> SINGLE = Set.of(Place.OUTBOX, Place.SCHEDULED);
 
-    private final MultiGauge troubles;
-    private final MultiGauge pending;
-    private final MultiGauge oldest;
-    private final MultiGauge budgets;
-    private final MultiGauge expected;
-    private final MultiGauge busy;
-    private final MultiGauge stuck;
-    private final MultiGauge breakers;
-    private final MultiGauge lanes;
-    private final MultiGauge connected;
+    private final GaugeRows troubles;
+    private final GaugeRows pending;
+    private final GaugeRows oldest;
+    private final GaugeRows budgets;
+    private final GaugeRows expected;
+    private final GaugeRows busy;
+    private final GaugeRows stuck;
+    private final GaugeRows breakers;
+    private final GaugeRows lanes;
+    private final GaugeRows connected;
 
     SampledGauges(MeterRegistry registry) {
         this.troubles = gauge(registry, MetricNames.TROUBLE, "Work that waits or sticks; absent while all is well");
@@ -59,32 +58,29 @@ final class SampledGauges {
                 gauge(registry, MetricNames.BROKER_CONNECTED, "1 while this instance is connected to the broker");
     }
 
-    private static MultiGauge gauge(MeterRegistry registry, String name, String description) {
-        return MultiGauge.builder(name).description(description).register(registry);
+    private static GaugeRows gauge(MeterRegistry registry, String name, String description) {
+        return new GaugeRows(registry, name, description, null);
     }
 
-    private static MultiGauge seconds(MeterRegistry registry, String name, String description) {
-        return MultiGauge.builder(name)
-                .description(description)
-                .baseUnit("seconds")
-                .register(registry);
+    private static GaugeRows seconds(MeterRegistry registry, String name, String description) {
+        return new GaugeRows(registry, name, description, "seconds");
     }
 
     void update(Sample sample) {
-        var waiting = new ArrayList<Row<?>>();
-        var ages = new ArrayList<Row<?>>();
-        var allowed = new ArrayList<Row<?>>();
-        var consumers = new ArrayList<Row<?>>();
-        var handlers = new ArrayList<Row<?>>();
-        var stuckHandlers = new ArrayList<Row<?>>();
-        var states = new ArrayList<Row<?>>();
+        var waiting = new ArrayList<Row>();
+        var ages = new ArrayList<Row>();
+        var allowed = new ArrayList<Row>();
+        var consumers = new ArrayList<Row>();
+        var handlers = new ArrayList<Row>();
+        var stuckHandlers = new ArrayList<Row>();
+        var states = new ArrayList<Row>();
         for (var queue : sample.queues()) {
             var tags = Tags.of(MetricNames.DESTINATION, queue.queue());
-            consumers.add(Row.of(tags, 1));
-            handlers.add(Row.of(tags, queue.busyHandlers()));
-            stuckHandlers.add(Row.of(tags, queue.stuckHandlers()));
+            consumers.add(new Row(tags, 1));
+            handlers.add(new Row(tags, queue.busyHandlers()));
+            stuckHandlers.add(new Row(tags, queue.stuckHandlers()));
             var budget = queue.ageBudget();
-            if (budget != null) allowed.add(Row.of(tags, budget.toMillis() / 1e3));
+            if (budget != null) allowed.add(new Row(tags, budget.toMillis() / 1e3));
             var state = queue.circuitBreaker();
             if (state != null) addBreaker(states, tags, state);
             addQueue(waiting, ages, queue);
@@ -92,55 +88,55 @@ final class SampledGauges {
         var backlogs = sample.backlogs();
         if (backlogs != null) // no value while the database does not answer: 0 would be wrong
         for (var backlog : withZeros(backlogs, sample.queues())) addBacklog(waiting, ages, backlog);
-        troubles.register(rowsOf(sample.troubles()), true);
-        pending.register(waiting, true);
-        oldest.register(ages, true);
-        budgets.register(allowed, true);
-        expected.register(consumers, true);
-        busy.register(handlers, true);
-        stuck.register(stuckHandlers, true);
-        breakers.register(states, true);
+        troubles.show(rowsOf(sample.troubles()));
+        pending.show(waiting);
+        oldest.show(ages);
+        budgets.show(allowed);
+        expected.show(consumers);
+        busy.show(handlers);
+        stuck.show(stuckHandlers);
+        breakers.show(states);
         var owned = sample.lanes();
-        if (owned != null) lanes.register(List.of(Row.of(Tags.empty(), owned)), true);
+        if (owned != null) lanes.show(List.of(new Row(Tags.empty(), owned)));
         boolean isConnected = !(sample.broker() instanceof BrokerStatus.Disconnected);
-        connected.register(List.of(Row.of(Tags.empty(), isConnected ? 1 : 0)), true);
+        connected.show(List.of(new Row(Tags.empty(), isConnected ? 1 : 0)));
     }
 
     /** Only the reasons of dead letters are codes. Other reasons are free text, which no tag may hold. */
-    private static List<Row<?>> rowsOf(List<Trouble> troubles) {
+    private static List<Row> rowsOf(List<Trouble> troubles) {
         var counts = new LinkedHashMap<Tags, Long>();
         for (var trouble : troubles) {
             var tags = Tags.of(MetricNames.CODE, trouble.code(), MetricNames.DESTINATION, trouble.name())
                     .and(MetricNames.REASON, TroubleKind.DEAD_LETTERS.is(trouble) ? trouble.reason() : "");
             counts.merge(tags, trouble.count(), Long::sum);
         }
-        var rows = new ArrayList<Row<?>>();
-        counts.forEach((tags, count) -> rows.add(Row.of(tags, count)));
+        var rows = new ArrayList<Row>();
+        counts.forEach((tags, count) -> rows.add(new Row(tags, count)));
         return rows;
     }
 
-    private static void addBreaker(List<Row<?>> rows, Tags queue, CircuitBreaker.State now) {
+    private static void addBreaker(List<Row> rows, Tags queue, CircuitBreaker.State now) {
         for (var state : CircuitBreaker.State.values())
-            rows.add(Row.of(queue.and(MetricNames.STATE, text(state)), state == now ? 1 : 0));
+            rows.add(new Row(queue.and(MetricNames.STATE, text(state)), state == now ? 1 : 0));
     }
 
-    private static void addQueue(List<Row<?>> waiting, List<Row<?>> ages, QueueSample queue) {
+    private static void addQueue(List<Row> waiting, List<Row> ages, QueueSample queue) {
         var tags = tags(QUEUE, queue.queue());
         var count = queue.waiting();
-        if (count != null) waiting.add(Row.of(tags, count));
+        if (count != null) waiting.add(new Row(tags, count));
         var oldest = queue.oldest();
         ages.add(age(tags, oldest.certainty(), oldest.age()));
     }
 
-    private static void addBacklog(List<Row<?>> waiting, List<Row<?>> ages, Backlog backlog) {
+    private static void addBacklog(List<Row> waiting, List<Row> ages, Backlog backlog) {
         var tags = tags(text(backlog.place()), backlog.name());
         var age = backlog.oldest();
-        waiting.add(Row.of(tags, backlog.count()));
+        waiting.add(new Row(tags, backlog.count()));
         ages.add(age(tags, Certainty.EXACT, age == null ? Duration.ZERO : age));
     }
 
-    private static Row<?> age(Tags place, Certainty certainty, @Nullable Duration age) {
-        return Row.of(
+    private static Row age(Tags place, Certainty certainty, @Nullable Duration age) {
+        return new Row(
                 place.and(MetricNames.CERTAINTY, text(certainty)), age == null ? Double.NaN : age.toMillis() / 1e3);
     }
 
