@@ -118,6 +118,8 @@ final class PgBench {
     private static Measurement measured(String told, long cpuNanos, long roundTrips) {
         var rate = RATE.matcher(told);
         var transactions = TRANSACTIONS.matcher(told);
+        // On a busy machine, the logins can take a whole short turn. Such a turn is repeated.
+        if (told.contains("actually processed: 0")) return Measurement.ofProgram(0, 1, cpuNanos, roundTrips);
         if (!rate.find() || !transactions.find()) throw new BenchException("pgbench printed no rate:\n" + told);
         long messages = Long.parseLong(transactions.group(1));
         return Measurement.ofProgram(
