@@ -3,10 +3,14 @@ package dev.tidings.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.Message;
+import dev.tidings.MessageInterceptor;
 import dev.tidings.postgres.Orders.Confirmed;
 import dev.tidings.postgres.Orders.Rejected;
 import dev.tidings.postgres.Orders.ReserveGoods;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,9 +43,7 @@ class SagaDeadlineTest {
         OrderServices.place(orders, "unanswered", 1);
         await().until(() -> world.count("select count(*) from {schema}.saga") == ANSWERED + 1);
 
-        world.execute("""
-            update {schema}.saga
-               set progress = progress || '{"deadline": "2020-01-01T00:00:00Z"}', due_at = now()""");
+        passDeadlines();
         await().until(() -> world.broker().waiting(REPLIES) == 2 * ANSWERED + 1);
         var waitingSince = world.time("select now()");
         await().until(() -> world.time("select now()").isAfter(waitingSince.plusSeconds(3)));
@@ -51,5 +53,45 @@ class SagaDeadlineTest {
         assertThat(services.ends())
                 .filteredOn(end -> !(end instanceof Confirmed))
                 .containsExactly(new Rejected("unanswered", "its deadline has passed"));
+    }
+
+    @Test
+    void a_step_whose_reply_a_frozen_instance_holds_is_undone_once() throws SQLException {
+        var saga = Orders.saga(1).deadline(Duration.ofHours(1));
+        var frozen = new FrozenOnReply();
+        services.goods();
+        var slow = world.start(application -> application.saga(saga).interceptor(frozen));
+        OrderServices.place(slow, "o1", 1);
+        await().until(frozen.holds::isDone);
+        services.orders(saga);
+
+        passDeadlines();
+        await().until(() -> !services.ends().isEmpty());
+        frozen.thawed.complete(true);
+
+        await().until(() -> world.broker().waiting(REPLIES) + world.broker().unsettled(REPLIES) == 0);
+        assertThat(services.ends()).containsExactly(new Rejected("o1", "its deadline has passed"));
+        assertThat(services.effects("o1")).containsExactly("reserve", "release");
+        assertThat(world.texts("select status from {schema}.saga")).containsExactly("COMPENSATED");
+    }
+
+    private void passDeadlines() throws SQLException {
+        world.execute("""
+            update {schema}.saga
+               set progress = progress || '{"deadline": "2020-01-01T00:00:00Z"}', due_at = now()""");
+    }
+
+    private static final class FrozenOnReply implements MessageInterceptor {
+        final CompletableFuture<Boolean> holds = new CompletableFuture<>();
+        final CompletableFuture<Boolean> thawed = new CompletableFuture<>();
+
+        @Override
+        public void handling(Message<?> message, Next next) throws Exception {
+            if (message.data() instanceof ReserveGoods.Reserved) {
+                holds.complete(true);
+                thawed.get();
+            }
+            next.run();
+        }
     }
 }
