@@ -20,6 +20,8 @@ final class BoundedCalls {
     /** Longer than for a single statement, because a timeout costs the application its transaction. */
     static final Duration QUICK = Duration.ofSeconds(20);
 
+    private static final String READ_ONLY = "25006";
+
     private final Database database;
 
     BoundedCalls(Database database) {
@@ -50,8 +52,21 @@ final class BoundedCalls {
                 return invoke(adapter, method, arguments);
             var lent = isRepeatable ? LentConnection.of(connection) : null;
             if (lent != null) lent.markRepeatable();
-            return database.timeouts().within(method, timeout, connection, open -> invoke(adapter, method, arguments));
+            try {
+                return database.timeouts()
+                        .within(method, timeout, connection, open -> invoke(adapter, method, arguments));
+            } catch (SQLException e) {
+                if (!isRepeatable) refuseIfMarkedReadOnly(connection, e);
+                throw e;
+            }
         });
+    }
+
+    /** A standby refuses a write with the same state, which counts as an outage. So the failure is no cause. */
+    private static void refuseIfMarkedReadOnly(Connection transaction, SQLException failure) throws SQLException {
+        if (READ_ONLY.equals(failure.getSQLState()) && !transaction.isClosed() && transaction.isReadOnly())
+            throw new IllegalStateException(
+                    "The transaction is read-only, so Tidings can store nothing in it: " + failure.getMessage());
     }
 
     /** Returns the pool for transactions that Tidings begins: to the primary only, with a timeout for their end. */

@@ -46,4 +46,20 @@ class AppendAloneTest {
             assertThat(events.read(ARGO, 0, 10)).hasSize(2);
         });
     }
+
+    @Test
+    void a_read_only_transaction_is_the_callers_mistake_and_no_outage() {
+        database.under(harbour.application(), 4).run(context -> {
+            var events = context.getBean(EventStore.class);
+            var readOnly = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            readOnly.setReadOnly(true);
+            var ghost = StreamId.of("ship", "Ghost");
+
+            assertThatThrownBy(() -> readOnly.executeWithoutResult(
+                            status -> events.append(ghost, ExpectedVersion.noStream(), SIGHTED)))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("read-only");
+            assertThat(events.read(ghost, 0, 10)).isEmpty();
+        });
+    }
 }
