@@ -1,10 +1,13 @@
 package dev.tidings.postgres;
 
+import static dev.tidings.testkit.internal.network.RoundTrips.fewest;
+import static dev.tidings.testkit.internal.network.RoundTrips.fewestHere;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.MessageHandler;
+import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
@@ -13,12 +16,17 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.postgres.Orders.Charge;
 import dev.tidings.postgres.Orders.Placed;
 import dev.tidings.postgres.Orders.ReserveGoods;
+import dev.tidings.testkit.internal.network.RoundTrips;
+import dev.tidings.testkit.internal.network.RoundTrips.Step;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The round trips to the database on each path, as docs/benchmarks.md lists them. Each count includes one statement of
@@ -28,9 +36,6 @@ class RoundTripsTest {
 
     private static final String QUEUE = "moves.queue";
     private static final int MANY = 50;
-
-    /** A new connection, or the pool's check of an idle one, adds round trips. So the fewest of several runs count. */
-    private static final int RUNS = 4;
 
     @RegisterExtension
     final World world = new World();
@@ -47,6 +52,30 @@ class RoundTripsTest {
                     tx.publishAll(List.of(next(), next()));
                 })))
                 .isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, MANY})
+    void the_relay_reads_the_events_of_a_commit_and_deletes_them(int events) throws Exception {
+        var rarePolls = RelaySettings.DEFAULT.poll(Duration.ofMinutes(1), Duration.ofMinutes(1));
+        var tidings = start(application -> application.types(Moved.class).relay(rarePolls));
+        Step commit = () -> {
+            tidings.inTransaction(tx -> {
+                for (int i = 0; i < events; i++) tx.publish(next());
+            });
+            await().until(() -> world.outboxDepth() == 0);
+        };
+
+        assertThat(fewest("tidings-relay", commit)).isEqualTo(2);
+    }
+
+    @Test
+    void an_append_that_commits_by_itself_has_one() throws Exception {
+        var events = start(application -> application.types(Moved.class)).events();
+        var chair = StreamId.of("thing", "chair");
+
+        assertThat(fewestHere(() -> events.append(chair, ExpectedVersion.any(), List.of(next()))))
+                .isEqualTo(1);
     }
 
     @Test
@@ -66,14 +95,14 @@ class RoundTripsTest {
             tx.publish(new Placed("order", 1, false));
         });
 
-        assertThat(fewest(QUEUE, () -> handle(tidings, 1))).isEqualTo(3);
+        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
     }
 
     @Test
     void a_batch_adds_a_lookup_and_a_commit_to_the_statements_of_its_handlers() throws Exception {
         var tidings = subscribed(subscription -> subscription.concurrency(1).batched(MANY), (message, tx) -> work(tx));
 
-        assertThat(fewest(QUEUE, () -> handle(tidings, 1 + MANY))).isEqualTo(3 + MANY + 2);
+        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1 + MANY))).isEqualTo(3 + MANY + 2);
     }
 
     @Test
@@ -99,24 +128,6 @@ class RoundTripsTest {
 
         assertThat(fewest("saga.order", order)).isEqualTo(3 * 2);
         assertThat(fewest("participant.queue", order)).isEqualTo(2 * 4);
-    }
-
-    private interface Step {
-        void run() throws Exception;
-    }
-
-    private static long fewestHere(Step step) throws Exception {
-        return fewest(Thread.currentThread().getName(), step);
-    }
-
-    private static long fewest(String thread, Step step) throws Exception {
-        long fewest = Long.MAX_VALUE;
-        for (int run = 0; run < RUNS; run++) {
-            RoundTrips.clear();
-            step.run();
-            fewest = Math.min(fewest, RoundTrips.of(thread + (thread.equals(QUEUE) ? "-" : "")));
-        }
-        return fewest;
     }
 
     /** The first message holds the only thread until the others wait. */

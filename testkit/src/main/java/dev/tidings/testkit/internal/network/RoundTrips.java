@@ -1,4 +1,4 @@
-package dev.tidings.postgres;
+package dev.tidings.testkit.internal.network;
 
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
@@ -16,14 +16,30 @@ public final class RoundTrips extends SocketFactory {
 
     private static final Queue<String> THREADS = new ConcurrentLinkedQueue<>();
 
-    /** Forgets the round trips so far. */
-    static void clear() {
-        THREADS.clear();
+    /** A new connection, the pool's check of an idle one and background work add round trips. */
+    private static final int RUNS = 6;
+
+    /** The work whose round trips count. */
+    public interface Step {
+        void run() throws Exception;
     }
 
-    /** Counts the round trips of the threads whose names begin like this. */
-    static long of(String thread) {
-        return THREADS.stream().filter(name -> name.startsWith(thread)).count();
+    /** Returns the fewest round trips of several runs, on the threads whose names begin like this. */
+    public static long fewest(String thread, Step step) throws Exception {
+        long fewest = Long.MAX_VALUE;
+        for (int run = 0; run < RUNS; run++) {
+            THREADS.clear();
+            step.run();
+            fewest = Math.min(
+                    fewest,
+                    THREADS.stream().filter(name -> name.startsWith(thread)).count());
+        }
+        return fewest;
+    }
+
+    /** Returns the same for the calling thread. */
+    public static long fewestHere(Step step) throws Exception {
+        return fewest(Thread.currentThread().getName(), step);
     }
 
     @Override

@@ -1,0 +1,77 @@
+package dev.tidings.spring;
+
+import static dev.tidings.testkit.internal.network.RoundTrips.fewest;
+import static dev.tidings.testkit.internal.network.RoundTrips.fewestHere;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.tidings.Publisher;
+import dev.tidings.spring.Fleet.LogWritten;
+import dev.tidings.spring.Fleet.ShipSighted;
+import dev.tidings.testkit.internal.network.RoundTrips;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The round trips in Spring's transactions. Each count includes one statement of the application. */
+class RoundTripsTest {
+
+    private static final String QUEUE = "trips.queue";
+
+    @RegisterExtension
+    static final Database database = new Database();
+
+    @RegisterExtension
+    final Harbour harbour = new Harbour();
+
+    @Test
+    void a_transaction_adds_one_insert_for_its_events_and_its_commit() {
+        application().run(context -> {
+            var berths = context.getBean(Berths.class);
+
+            assertThat(fewestHere(() -> berths.assign("Argo"))).isEqualTo(3);
+        });
+    }
+
+    @Test
+    void a_lone_message_adds_a_lookup_its_key_its_events_and_the_commit() {
+        application()
+                .run(context -> assertThat(fewest(QUEUE + "-", this::handleOne)).isEqualTo(5));
+    }
+
+    private void handleOne() {
+        harbour.publish(ShipSighted.called("Argo"));
+        await().until(() -> harbour.broker().waiting(QUEUE) + harbour.broker().unsettled(QUEUE) == 0);
+    }
+
+    private ApplicationContextRunner application() {
+        return database.under(harbour.application(), 4)
+                .withPropertyValues(
+                        "spring.datasource.hikari.data-source-properties.socketFactory=" + RoundTrips.class.getName())
+                .withBean(Berths.class);
+    }
+
+    static class Berths {
+        private final JdbcClient jdbc;
+        private final Publisher publisher;
+
+        Berths(JdbcClient jdbc, Publisher publisher) {
+            this.jdbc = jdbc;
+            this.publisher = publisher;
+        }
+
+        @Transactional
+        public void assign(String ship) {
+            jdbc.sql("insert into berth values (?)").param(ship).update();
+            publisher.publish(new LogWritten("berthed " + ship));
+            publisher.publish(new LogWritten("charged " + ship));
+        }
+
+        @Subscribe(queue = QUEUE)
+        public void on(ShipSighted sighted) {
+            assign(sighted.name());
+        }
+    }
+}
