@@ -4,6 +4,7 @@ import dev.tidings.spi.Transactions;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -39,5 +40,16 @@ class SpringTransactionsConfiguration {
     @ConditionalOnMissingBean
     Transactions tidingsTransactions(DatabaseSelection database, TransactionConnection connection) {
         return new SpringTransactions(database.transactionManager(), connection);
+    }
+
+    /** Runs late, so that the application's beans find the pool itself behind a lazy data source. */
+    @Bean
+    @ConditionalOnBean({DataSource.class, PlatformTransactionManager.class})
+    SmartInitializingSingleton tidingsPoolOfHandlers(
+            DatabaseSelection database, ObjectProvider<Transactions> transactions) {
+        return () -> {
+            if (transactions.getIfUnique() instanceof SpringTransactions)
+                PoolOfHandlers.putBehind(database.dataSource());
+        };
     }
 }

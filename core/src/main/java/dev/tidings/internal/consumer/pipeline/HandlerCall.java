@@ -5,9 +5,11 @@ import dev.tidings.UnavailableException;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ public final class HandlerCall {
     private final @Nullable HandlerClock clock;
     private final PoolLine.Lines lines;
     private boolean couldWork;
+    private boolean isOfFramework;
 
     /** @param clock null without a timeout */
     HandlerCall(
@@ -88,6 +91,7 @@ public final class HandlerCall {
                 throw e;
             } finally {
                 place.close();
+                if (isOfFramework) LateConnection.expectNone();
                 watched.hasConnection(false);
             }
         }
@@ -115,7 +119,6 @@ public final class HandlerCall {
         private final Transactions.Begun begun;
         private boolean isTaken;
         private boolean isCommitting;
-        private boolean isOfFramework;
 
         Open(Transactions.Begun begun) {
             this.begun = begun;
@@ -153,10 +156,26 @@ public final class HandlerCall {
         public @Nullable PendingBatch heldMessages(Function<Supplier<Connection>, PendingBatch> begin) {
             var shared = begun.heldMessages(begin);
             isOfFramework = shared != null;
+            if (shared == null) return null;
             // A framework that owns the transaction hands out its connection without asking here.
-            if (shared != null && clock != null) get();
-            if (shared != null) watched.hasConnection(true);
+            LateConnection.expect(pool -> clock == null ? inLine(pool) : clock.pausedFor(() -> inLine(pool)));
+            if (clock != null) get();
+            watched.hasConnection(true);
             return shared;
+        }
+
+        private Connection inLine(LateConnection.Pool pool) throws SQLException {
+            couldWork = false;
+            try (var place = lines.toConnect().enter()) {
+                try {
+                    var connection = pool.connect();
+                    couldWork = true;
+                    return connection;
+                } catch (SQLException e) {
+                    if (DatabaseOutage.asUnavailable(e) instanceof UnavailableException outage) place.failed(outage);
+                    throw e;
+                }
+            }
         }
 
         /** A late handler publishes nothing. The wait for the broker is not the handler's time. */

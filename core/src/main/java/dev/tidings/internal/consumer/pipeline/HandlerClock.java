@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer.pipeline;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.spi.Environment;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -47,6 +48,26 @@ final class HandlerClock {
             return connection;
         } finally {
             runFor(left, connection);
+        }
+    }
+
+    /** Waits for the pool behind a lazy connection. The time may have stopped already, for the commit. */
+    Connection pausedFor(LateConnection.Pool pool) throws SQLException {
+        if (!isRunning()) return pool.connect();
+        long left = pause();
+        try {
+            return pool.connect();
+        } finally {
+            runFor(left, null);
+        }
+    }
+
+    private boolean isRunning() {
+        lock.lock();
+        try {
+            return isRunning;
+        } finally {
+            lock.unlock();
         }
     }
 

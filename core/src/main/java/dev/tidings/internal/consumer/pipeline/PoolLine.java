@@ -74,7 +74,7 @@ public final class PoolLine {
     /**
      * The lines of an instance.
      *
-     * @param toBegin for frameworks, which take the connection when a transaction begins
+     * @param toBegin for frameworks that take the connection when a transaction begins
      * @param toConnect for transactions that take it at its first use; handlers without SQL never wait there
      */
     public record Lines(PoolLine toBegin, PoolLine toConnect) {
