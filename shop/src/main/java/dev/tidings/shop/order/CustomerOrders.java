@@ -55,7 +55,6 @@ class CustomerOrders {
 
     record ListedOrder(UUID id, Instant placedAt, State state) {}
 
-    // snippet: order-projection
     Projection projection() {
         return Projection.named("customer-orders").on(OrderEvent.class, this::apply);
     }
@@ -74,7 +73,6 @@ class CustomerOrders {
             case OrderRejected rejected -> jdbc.sql(REJECT).param("id", id).update();
         }
     }
-    // end
 
     private void update(UUID id, State state) {
         jdbc.sql(UPDATE).param("id", id).param("state", state.name()).update();

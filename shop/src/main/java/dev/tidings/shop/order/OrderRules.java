@@ -28,7 +28,6 @@ final class OrderRules {
         return List.of(new OrderPlaced(id, request.customerId(), request.lines(), request.paymentMethod()));
     }
 
-    // snippet: order-rules
     private static List<OrderEvent> decide(OrderCommand command, Order order) {
         if (order.hasEnded() && !(command instanceof Place))
             throw ProblemException.conflict("order-not-pending", "This order is " + order.state() + ".");
@@ -59,5 +58,4 @@ final class OrderRules {
                         before.in(before.state() == State.CANCELLING ? State.CANCELLED : State.REJECTED, reason));
         };
     }
-    // end
 }

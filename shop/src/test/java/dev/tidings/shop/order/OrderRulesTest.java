@@ -57,14 +57,12 @@ class OrderRulesTest {
         assertThatThrownBy(() -> Given.that(PLACED).when(place(3))).hasMessageContaining("belongs to another order");
     }
 
-    // snippet: order-rules-test
     @Test
     void a_cancelled_order_ends_once_all_is_undone() {
         assertThat(Given.that(PLACED).when(new Cancel())).containsExactly(UNWANTED);
         assertThat(Given.that(PLACED, UNWANTED).when(new Reject(null)))
                 .containsExactly(new OrderRejected(ORDER, CUSTOMER, "cancelled by the customer"));
     }
-    // end
 
     @Test
     void a_cancellation_that_comes_too_late_changes_nothing() {

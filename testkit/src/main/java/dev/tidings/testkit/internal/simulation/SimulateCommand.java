@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
         usageHelpWidth = 120,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:no violation", "2:wrong call", "3:violations, each printed with its seed"},
-        footer = "%nMore: docs/guide/simulation.md")
+        footer = "%nMore: docs/proof/simulation.md")
 public final class SimulateCommand implements Callable<Integer> {
 
     private static final int VIOLATED = 3;
