@@ -162,6 +162,27 @@ class LastWritesTest {
         assertThat(world.effects("step")).isZero();
     }
 
+    @Test
+    void a_rollback_to_a_savepoint_drops_the_writes_since_then() throws Exception {
+        var store = world.store();
+
+        store.transactions().call(tx -> {
+            world.effect(tx, "step", "any");
+            var before = tx.get().setSavepoint();
+            LastWrites.held(tx.get(), () -> {
+                store.answers()
+                        .keep(tx.get(), "saga", "step", Answers.Entry.EMPTY.done(new Answers.Answer("done", "{}")));
+                return true;
+            });
+            tx.get().rollback(before);
+            return true;
+        });
+
+        assertThat(world.effects("step")).isEqualTo(1);
+        assertThat(world.count("select count(*) from {schema}.saga_participation"))
+                .isZero();
+    }
+
     /** The key in the inbox makes the transaction repeatable, as that of a handler is. */
     private void move(Tidings tidings, int events) {
         var key = new InboxKey(

@@ -1,14 +1,18 @@
 package dev.tidings.testkit.internal.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Backoff;
+import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +52,27 @@ class LookAheadTest {
     }
 
     @Test
+    void the_handler_does_not_run_for_a_copy_that_was_forwarded_under_another_id() {
+        var stage = new Stage();
+        var first = handling(stage, 2, ofMillis(1));
+        var original = new BellPressed("door", 0);
+        stage.publish(original, PublishOptions.none().id("bell"));
+        stage.until(() -> stage.opened().size() == 1 && stage.broker().unsettled(Stage.QUEUE) == 0);
+        first.kill(); // it would remember the original by itself
+        for (int time = 1; time <= 3; time++) stage.publish(new BellPressed("door", time));
+        var forwarder = stage.broker().connect();
+        forwarder.start();
+        var properties = new MessageProperties(
+                null, null, "forwarded", null, null, null, "urn:forwarder", stage.time(), Map.of());
+        forwarder.publish(new OutgoingMessage("", Stage.QUEUE, properties, "bell".getBytes(UTF_8)));
+
+        handling(stage, 2, ofMillis(1));
+        stage.until(() -> stage.broker().waiting(Stage.QUEUE) + stage.broker().unsettled(Stage.QUEUE) == 0);
+
+        assertThat(stage.begun()).map(Stage.Begun::bell).containsOnlyOnce(original);
+    }
+
+    @Test
     void an_old_answer_is_asked_for_again() {
         var stage = new Stage();
         handling(stage, 1, ofSeconds(1));
@@ -58,8 +83,8 @@ class LookAheadTest {
         assertThat(stage.called("Inbox.look")).hasSize(6);
     }
 
-    private static void handling(Stage stage, int concurrency, Duration each) {
-        stage.start(
+    private static Stage.Instance handling(Stage stage, int concurrency, Duration each) {
+        return stage.start(
                 "one",
                 instance -> Subscription.of(Stage.QUEUE)
                         .concurrency(concurrency)
