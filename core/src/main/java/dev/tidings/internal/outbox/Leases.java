@@ -45,6 +45,10 @@ final class Leases {
         return cursors.values();
     }
 
+    String owner() {
+        return owner;
+    }
+
     /** Returns whether this instance takes part in the sharing of lanes. */
     boolean begun() {
         return begun;

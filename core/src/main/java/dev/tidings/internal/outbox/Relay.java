@@ -12,7 +12,6 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
-import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.OutboxSignal;
 import dev.tidings.spi.store.OutboxView;
@@ -22,11 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -61,6 +56,7 @@ public final class Relay {
     private final RelaySettings settings;
     private final Environment environment;
     private final Leases leases;
+    private final ClaimedRows claimed;
     private final CursorCheck check;
     private final Floors floors;
     private final UnreadLanes unread;
@@ -91,6 +87,7 @@ public final class Relay {
         this.settings = settings;
         this.environment = environment;
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
+        this.claimed = new ClaimedRows(records, broker, leases, settings, environment);
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting(), environment);
         this.floors = new Floors(records, owner, settings, environment);
@@ -256,7 +253,7 @@ public final class Relay {
         var claim = records.claim(owner, positions, limit);
         try {
             noteSeen(positions, claim);
-            boolean published = !claim.rows().isEmpty() && publish(claim.rows());
+            boolean published = !claim.rows().isEmpty() && claimed.publish(claim.rows());
             if (!expectsMore()) unread.finished(claim);
             return published;
         } catch (Error e) { // the cursors may be wrong: the next owner of the lanes reads all rows again
@@ -307,87 +304,5 @@ public final class Relay {
             var cursor = leases.cursor(asked.lane(), asked.epoch());
             if (cursor != null) cursor.seen(asked, byLane.getOrDefault(asked.lane(), List.of()), claim);
         }
-    }
-
-    /**
-     * Publishes rows. Each is then removed, held in the database, or read again. Returns whether any was removed or
-     * held.
-     */
-    private boolean publish(List<OutboxRecord> rows) throws SQLException, InterruptedException {
-        var epochs = epochs();
-        var left = new LinkedHashSet<OutboxRecord.Key>();
-        for (var row : rows) left.add(row.key());
-        try {
-            var behind = PublishRetry.behindOthers(rows);
-            var burst = new PublishBatch(broker, leases, epochs, environment);
-            burst.send(behind.isEmpty() ? rows : without(behind, rows));
-            remove(burst.done(), epochs);
-            for (var row : burst.done()) left.remove(row.key());
-            for (var key : hold(burst, behind)) left.remove(key);
-            return left.size() < rows.size();
-        } finally {
-            for (var key : left) {
-                var cursor = leases.cursor(key.lane(), requireNonNull(epochs.get(key.lane())));
-                if (cursor != null) cursor.again(key.id());
-            }
-        }
-    }
-
-    private static List<OutboxRecord> without(List<OutboxRecord> some, List<OutboxRecord> rows) {
-        var keys = new HashSet<OutboxRecord.Key>();
-        for (var row : some) keys.add(row.key());
-        return rows.stream().filter(row -> !keys.contains(row.key())).toList();
-    }
-
-    private Map<Integer, Long> epochs() {
-        var epochs = new HashMap<Integer, Long>();
-        for (var cursor : leases.cursors()) epochs.put(cursor.lane(), cursor.epoch());
-        return epochs;
-    }
-
-    private void remove(List<OutboxRecord> rows, Map<Integer, Long> epochs) throws SQLException {
-        if (rows.isEmpty()) return;
-        var settled = new ArrayList<OutboxRecords.Settled>(rows.size());
-        for (var row : rows) settled.add(new OutboxRecords.Settled(row, requireNonNull(epochs.get(row.lane()))));
-        int removed = records.remove(owner, settled);
-        if (removed < rows.size())
-            log.warn(
-                    "lost lanes while publishing, owner={} published={} possibleDuplicates={}",
-                    owner,
-                    rows.size(),
-                    rows.size() - removed);
-    }
-
-    private static void tell(OutboxRecord row, OutboxRecord.Held held) {
-        switch (held.until()) {
-            case OutboxRecord.Wait.For(var delay) ->
-                log.warn(
-                        "cannot publish {} yet; it or a similar message is retried within a minute: {}",
-                        row,
-                        held.reason());
-            case OutboxRecord.Wait.ForAPerson() ->
-                log.error("cannot publish {}; it stays in the outbox for a person: {}", row, held.reason());
-            case OutboxRecord.Wait.Behind() -> {} // logged for the row before it
-        }
-    }
-
-    private List<OutboxRecord.Key> hold(PublishBatch burst, List<OutboxRecord> behind) throws SQLException {
-        boolean connected = broker.takesMessages();
-        var held = new ArrayList<OutboxRecord.Held>();
-        behind.forEach(row -> held.add(PublishRetry.behind(row)));
-        var subjects = new HashSet<String>();
-        var told = new HashSet<String>();
-        for (var failure : burst.failed())
-            PublishRetry.after(failure.row(), failure.outcome(), connected, settings.replyPatience())
-                    .ifPresent(each -> {
-                        if (told.add(each.reason())) tell(failure.row(), each);
-                        held.add(each);
-                        var subject = failure.row().pending().subject();
-                        if (subject != null) subjects.add(subject);
-                    });
-        for (var row : burst.behind())
-            if (subjects.contains(requireNonNull(row.pending().subject()))) held.add(PublishRetry.behind(row));
-        if (!held.isEmpty()) records.hold(owner, held);
-        return held.stream().map(OutboxRecord.Held::key).toList();
     }
 }
