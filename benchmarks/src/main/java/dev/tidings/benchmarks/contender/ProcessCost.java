@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.contender;
 
+import java.util.concurrent.TimeUnit;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import dev.tidings.benchmarks.report.Measurement;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * @param contextSwitches of the current threads; {@link Measurement#UNKNOWN} outside Linux
  * @param roundTrips to the database, of all processes; {@link Measurement#UNKNOWN} without a proxy
  */
-record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long contextSwitches, long roundTrips) {
+record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long contextSwitches, long roundTrips, long compilingNanos) {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final OperatingSystemMXBean PROCESS =
@@ -37,7 +38,8 @@ record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long co
                 PROCESS.getProcessCpuTime(),
                 systemTime(),
                 switches(),
-                RoundTrips.soFar());
+                RoundTrips.soFar(),
+ TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getCompilationMXBean().getTotalCompilationTime()));
     }
 
     ProcessCost since(ProcessCost before) {
@@ -46,7 +48,8 @@ record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long co
                 cpuNanos - before.cpuNanos,
                 difference(systemNanos, before.systemNanos),
                 difference(contextSwitches, before.contextSwitches),
-                difference(roundTrips, before.roundTrips));
+                difference(roundTrips, before.roundTrips),
+ compilingNanos - before.compilingNanos);
     }
 
     private static long difference(long now, long before) {

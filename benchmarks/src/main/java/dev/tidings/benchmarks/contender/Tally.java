@@ -86,6 +86,7 @@ public final class Tally {
                 cost.cpuNanos(),
                 cost.systemNanos(),
                 cost.contextSwitches(),
-                cost.roundTrips());
+                cost.roundTrips(),
+                cost.compilingNanos());
     }
 }

@@ -14,6 +14,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Starts a {@link Worker} and sends it commands. */
 public final class WorkerProcess implements AutoCloseable {
 
+    /** These shorten the warm-up: more threads compile, and they finish their queue between two turns. */
+    private static final List<String> COMPILER = List.of("-XX:CICompilerCount=6", "-XX:TieredCompileTaskTimeout=60000");
+
     private final Process process;
     private final Writer commands;
     private final BufferedReader answers;
@@ -49,6 +52,7 @@ public final class WorkerProcess implements AutoCloseable {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xmx512m", "-cp", classPath, "-D" + Schemas.PREFIX_PROPERTY + "=" + prefix));
+        command.addAll(COMPILER);
         for (var name : System.getProperties().stringPropertyNames())
             if (name.startsWith("bench.")) command.add("-D" + name + "=" + System.getProperty(name));
         for (var option : System.getProperty("bench.options", "").split(";", -1))

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param systemNanos part of the CPU time in the kernel, per message
  * @param contextSwitches per message
  * @param roundTrips to the database, per message
+ * @param compiling share of the time in which the JIT compiler had work
  * @param toRelease the rate divided by that of the same contender on the earlier release, in the same round
  */
 record Figures(
@@ -31,6 +32,7 @@ record Figures(
         @Nullable Spread systemNanos,
         @Nullable Spread contextSwitches,
         @Nullable Spread roundTrips,
+        @Nullable Spread compiling,
         @Nullable Spread toRelease) {
 
     static Figures of(Series series, ScenarioResult outcome) {
@@ -47,6 +49,7 @@ record Figures(
                 spread(series, round -> known(round.systemNanos()) / round.messages()),
                 spread(series, round -> known(round.contextSwitches()) / round.messages()),
                 spread(series, round -> known(round.roundTrips()) / round.messages()),
+                spread(series, Measurement::compiling),
                 outcome.named(Series.previous(series.contender()))
                         .map(previous -> rates(series, previous))
                         .orElse(null));

@@ -13,6 +13,7 @@ package dev.tidings.benchmarks.report;
  * @param systemNanos part of the CPU time in the kernel
  * @param contextSwitches of the contender's threads
  * @param roundTrips to the database, of all processes in this time; known only behind a proxy
+ * @param compilingNanos time of the JIT compiler's threads, including their wait for a CPU
  */
 public record Measurement(
         long messages,
@@ -25,11 +26,12 @@ public record Measurement(
         long cpuNanos,
         long systemNanos,
         long contextSwitches,
-        long roundTrips) {
+        long roundTrips,
+        long compilingNanos) {
 
     public static final long UNKNOWN = -1;
 
-    /** Creates a measurement without round trips. */
+    /** Creates a measurement without round trips and compiler. */
     public Measurement(
             long messages,
             long nanos,
@@ -52,6 +54,7 @@ public record Measurement(
                 cpuNanos,
                 systemNanos,
                 contextSwitches,
+                UNKNOWN,
                 UNKNOWN);
     }
 
@@ -63,7 +66,7 @@ public record Measurement(
     /** Returns a measurement of a program that tells only number and time. */
     public static Measurement ofProgram(long messages, long nanos, long cpuNanos, long roundTrips) {
         return new Measurement(
-                messages, nanos, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, cpuNanos, UNKNOWN, UNKNOWN, roundTrips);
+                messages, nanos, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, cpuNanos, UNKNOWN, UNKNOWN, roundTrips, UNKNOWN);
     }
 
     /** Adds the cost of the other measurement, scaled to this number of messages. The round trips include it already. */
@@ -79,7 +82,8 @@ public record Measurement(
                 cpuNanos + other.cpuNanos * messages / other.messages,
                 sum(systemNanos, other.systemNanos, other),
                 sum(contextSwitches, other.contextSwitches, other),
-                roundTrips);
+                roundTrips,
+                Math.max(compilingNanos, other.compilingNanos));
     }
 
     private long sum(long mine, long others, Measurement other) {
@@ -89,6 +93,11 @@ public record Measurement(
     /** Returns messages per second. */
     public double rate() {
         return messages * 1e9 / nanos;
+    }
+
+    /** Returns the share of the time in which the JIT compiler had work; NaN if not measured. */
+    public double compiling() {
+        return compilingNanos == UNKNOWN ? Double.NaN : (double) compilingNanos / nanos;
     }
 
     /** Returns nanoseconds; NaN if not measured. */

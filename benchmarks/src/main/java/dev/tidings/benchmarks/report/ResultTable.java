@@ -50,6 +50,7 @@ public final class ResultTable {
                 "in kernel",
                 "switches"));
         if (isKnown(Figures::roundTrips)) titles.add("round trips");
+        if (isKnown(Figures::compiling)) titles.add("compiling");
         if (isKnown(Figures::toRelease)) titles.add("rate to the release");
         return titles;
     }
@@ -84,6 +85,7 @@ public final class ResultTable {
                 median(figures.systemNanos(), NANOS_PER_MICRO),
                 median(figures.contextSwitches(), 1)));
         if (isKnown(Figures::roundTrips)) row.add(median(figures.roundTrips(), 1));
+        if (isKnown(Figures::compiling)) row.add(median(figures.compiling(), 1));
         if (isKnown(Figures::toRelease)) row.add(ranged(figures.toRelease()));
         return row;
     }

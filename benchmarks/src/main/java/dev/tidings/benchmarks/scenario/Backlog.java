@@ -33,8 +33,7 @@ public final class Backlog implements Scenario {
                 var stage = Stage.open();
                 var worker = WorkerProcess.start(Library.OUTBOX, database.place(stage.uri()))) {
             for (int i = 1; i <= Math.min(WARM_UP, plan.mostWarmUp()); i++) {
-                drain(SMALL, worker, database, stage);
-                ProgressLine.warmUp(this, Library.OUTBOX.label(), i, Double.NaN);
+                ProgressLine.warmUp(this, Library.OUTBOX.label(), i, drain(SMALL, worker, database, stage));
             }
             var competitors = List.of(
                     competitor(SMALL, worker, database, stage), competitor(plan.backlog(), worker, database, stage));

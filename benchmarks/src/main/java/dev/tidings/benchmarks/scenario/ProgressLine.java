@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.scenario;
 
+import dev.tidings.benchmarks.report.Measurement;
 import java.util.Locale;
 
 /** Prints the progress to standard error, so that standard output contains only tables and JSON. */
@@ -11,13 +12,15 @@ final class ProgressLine {
         System.err.println(scenario.name() + ": " + text);
     }
 
-    /**
-     * @param turn starts at 1
-     * @param cpuNanos CPU time of a message; NaN if not measured
-     */
-    static void warmUp(Scenario scenario, String competitor, int turn, double cpuNanos) {
-        var cost =
-                Double.isNaN(cpuNanos) ? "" : String.format(Locale.ROOT, ", %.1f µs CPU per message", cpuNanos / 1e3);
+    /** @param turn starts at 1 */
+    static void warmUp(Scenario scenario, String competitor, int turn, Measurement measured) {
+        var cost = Double.isNaN(measured.compiling())
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        ", %.1f µs CPU per message, compiling for %.2f of the time",
+                        measured.cpuPerMessage() / 1e3,
+                        measured.compiling());
         System.err.println(scenario.name() + ": " + competitor + " warmed up, turn " + turn + cost);
     }
 

@@ -13,12 +13,13 @@ public final class Rounds {
     private static final int MOST_COLD_TURNS = 10;
 
     /**
-     * While the JIT compiler works, the CPU cost of a message falls. A competitor is warm when several turns in a row
-     * lower it by less than this share. One such turn may be noise.
+     * A competitor is warm if its JIT compiler has work for less than this share of a turn. The CPU time of a message is
+     * no sign of that: it stays high and steady while a busy machine keeps the compiler waiting.
      */
-    private static final double SETTLED = 0.05;
+    private static final double SETTLED = 0.2;
 
-    private static final int SETTLED_TURNS = 3;
+    /** The time of a long compilation counts only in the turn in which it ends. */
+    private static final int SETTLED_TURNS = 2;
 
     private final int leastWarmUp;
     private final Scenario scenario;
@@ -39,10 +40,7 @@ public final class Rounds {
         return new Rounds(scenario, plan, 0);
     }
 
-    /**
-     * Returns rounds after the longest warm-up for all. Noise can end a warm-up early, which costs more than two
-     * releases differ.
-     */
+    /** Returns rounds after the longest warm-up, for competitors that do not report their compiler. */
     static Rounds fullyWarmed(Scenario scenario, BenchPlan plan) {
         return new Rounds(scenario, plan, plan.mostWarmUp());
     }
@@ -64,7 +62,7 @@ public final class Rounds {
     }
 
     List<Series> of(List<Competitor> competitors) throws Exception {
-        if (leastWarmUp > 0) for (var competitor : competitors) warmUp(competitor);
+        if (leastWarmUp > 0) warmUp(competitors);
         var measured = new ArrayList<List<Measurement>>();
         for (int i = 0; i < competitors.size(); i++) measured.add(new ArrayList<>());
         var order = new ArrayList<Integer>();
@@ -88,15 +86,17 @@ public final class Rounds {
         return measured;
     }
 
-    private void warmUp(Competitor competitor) throws Exception {
-        if (competitor.turn() instanceof Warm) return;
-        double lowest = Double.MAX_VALUE;
-        for (int turn = 1, settled = 0; turn <= plan.mostWarmUp(); turn++) {
-            double cost = competitor.turn().take().cpuPerMessage();
-            ProgressLine.warmUp(scenario, competitor.name(), turn, cost);
-            settled = cost < lowest * (1 - SETTLED) ? 0 : settled + 1;
-            if (turn >= leastWarmUp && (settled >= SETTLED_TURNS || Double.isNaN(cost))) return;
-            if (cost < lowest) lowest = cost;
+    /** The competitors take turns, so that each compiler also works during the turns of the others. */
+    private void warmUp(List<Competitor> competitors) throws Exception {
+        var settled = new int[competitors.size()];
+        for (int turn = 1; turn <= plan.mostWarmUp(); turn++) {
+            for (int i = 0; i < competitors.size(); i++) {
+                var competitor = competitors.get(i);
+                if (competitor.turn() instanceof Warm || (turn > leastWarmUp && settled[i] >= SETTLED_TURNS)) continue;
+                var measured = competitor.turn().take();
+                ProgressLine.warmUp(scenario, competitor.name(), turn, measured);
+                settled[i] = measured.compiling() >= SETTLED ? 0 : settled[i] + 1;
+            }
         }
     }
 }
