@@ -1,6 +1,5 @@
 package dev.tidings.benchmarks.contender;
 
-import java.util.concurrent.TimeUnit;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import dev.tidings.benchmarks.report.Measurement;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +18,13 @@ import java.util.stream.Stream;
  * @param contextSwitches of the current threads; {@link Measurement#UNKNOWN} outside Linux
  * @param roundTrips to the database, of all processes; {@link Measurement#UNKNOWN} without a proxy
  */
-record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long contextSwitches, long roundTrips, long compilingNanos) {
+record ProcessCost(
+        long allocatedBytes,
+        long cpuNanos,
+        long systemNanos,
+        long contextSwitches,
+        long roundTrips,
+        long compilingNanos) {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final OperatingSystemMXBean PROCESS =
@@ -39,7 +45,8 @@ record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long co
                 systemTime(),
                 switches(),
                 RoundTrips.soFar(),
- TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getCompilationMXBean().getTotalCompilationTime()));
+                TimeUnit.MILLISECONDS.toNanos(
+                        ManagementFactory.getCompilationMXBean().getTotalCompilationTime()));
     }
 
     ProcessCost since(ProcessCost before) {
@@ -49,7 +56,7 @@ record ProcessCost(long allocatedBytes, long cpuNanos, long systemNanos, long co
                 difference(systemNanos, before.systemNanos),
                 difference(contextSwitches, before.contextSwitches),
                 difference(roundTrips, before.roundTrips),
- compilingNanos - before.compilingNanos);
+                compilingNanos - before.compilingNanos);
     }
 
     private static long difference(long now, long before) {

@@ -66,7 +66,18 @@ public record Measurement(
     /** Returns a measurement of a program that tells only number and time. */
     public static Measurement ofProgram(long messages, long nanos, long cpuNanos, long roundTrips) {
         return new Measurement(
-                messages, nanos, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, cpuNanos, UNKNOWN, UNKNOWN, roundTrips, UNKNOWN);
+                messages,
+                nanos,
+                UNKNOWN,
+                UNKNOWN,
+                UNKNOWN,
+                UNKNOWN,
+                UNKNOWN,
+                cpuNanos,
+                UNKNOWN,
+                UNKNOWN,
+                roundTrips,
+                UNKNOWN);
     }
 
     /** Adds the cost of the other measurement, scaled to this number of messages. The round trips include it already. */
