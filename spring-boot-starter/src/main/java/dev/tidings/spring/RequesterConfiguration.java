@@ -16,19 +16,21 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Configuration(proxyBeanMethods = false)
 class RequesterConfiguration {
 
-    /** Asks for {@link Tidings} at each call, because that may depend on beans that need the requester. */
+    /** Asks for {@link Tidings} at the first call, because that may depend on beans that need the requester. */
     @Bean
     @ConditionalOnMissingBean
-    Requester tidingsRequester(ObjectProvider<Tidings> tidings, ObjectProvider<RequestCorrelation> requests) {
+    Requester tidingsRequester(ObjectProvider<Tidings> instances, ObjectProvider<RequestCorrelation> requests) {
+        var tidings = new LateBean<Tidings>(instances::getObject);
+        var correlations = new LateBean<RequestCorrelation>(requests::getIfAvailable);
         return new Requester() {
             @Override
             public <R, C extends Record & Command<R>> R request(C command, Duration timeout, PublishOptions options) {
                 // Tidings knows the transactions of its own database only if it has one.
                 if (TransactionSynchronizationManager.isActualTransactionActive())
                     throw Requests.insideTransaction(command);
-                var request = options.correlation() == null ? requests.getIfAvailable() : null;
+                var request = options.correlation() == null ? correlations.orNull() : null;
                 var inherited = request == null ? null : request.current();
-                return tidings.getObject()
+                return tidings.get()
                         .requester()
                         .request(command, timeout, inherited == null ? options : options.correlation(inherited));
             }

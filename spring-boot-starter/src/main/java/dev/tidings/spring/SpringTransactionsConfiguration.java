@@ -32,7 +32,7 @@ class SpringTransactionsConfiguration {
     @Bean
     @ConditionalOnBean({DataSource.class, PlatformTransactionManager.class})
     TransactionConnection tidingsTransactionConnection(DatabaseSelection database) {
-        return TransactionConnection.of(database::dataSource);
+        return TransactionConnection.of(new LateBean<DataSource>(database::dataSource));
     }
 
     @Bean

@@ -169,15 +169,17 @@ public final class TidingsAutoConfiguration {
 
     @Bean
     static HoldInTransactions tidingsHoldInTransactions(
-            ObjectProvider<Tidings> tidings,
-            ObjectProvider<Store> store,
+            ObjectProvider<Tidings> instances,
+            ObjectProvider<Store> stores,
             ObjectProvider<TransactionConnection> connections) {
+        var tidings = new LateBean<Tidings>(instances::getObject);
+        var store = new LateBean<Store>(stores::getIfAvailable);
+        var own = new LateBean<TransactionConnection>(() -> connections.getIfAvailable(TransactionConnection::none));
         return new HoldInTransactions(transaction -> {
-            var connection =
-                    connections.getIfAvailable(TransactionConnection::none).of(transaction);
+            var connection = own.get().of(transaction);
             // Refuse a transaction of another database now, not at its commit.
-            if (store.getIfAvailable() != null) requireNonNull(connection.get());
-            return tidings.getObject().hold(connection);
+            if (store.orNull() != null) requireNonNull(connection.get());
+            return tidings.get().hold(connection);
         });
     }
 
@@ -185,9 +187,10 @@ public final class TidingsAutoConfiguration {
     @ConditionalOnMissingBean(Publisher.class)
     Transaction tidingsPublisher(
             ObjectProvider<Tidings> tidings, ObjectProvider<Store> store, ObjectProvider<RequestCorrelation> requests) {
-        return new TransactionalPublisher(
-                () -> store.getIfAvailable() == null ? tidings.getObject().publisher() : null,
-                () -> ofRequest(requests));
+        var direct = new LateBean<Publisher>(
+                () -> store.getIfAvailable() == null ? tidings.getObject().publisher() : null);
+        var request = new LateBean<RequestCorrelation>(requests::getIfAvailable);
+        return new TransactionalPublisher(direct::orNull, () -> ofRequest(request));
     }
 
     /** Asks for {@link Tidings} at the first call, so that sagas and projections can use the event store. */
@@ -252,8 +255,8 @@ public final class TidingsAutoConfiguration {
                         + " Or set the property to false: events then leave before the commit, and can take effect twice.");
     }
 
-    private static @Nullable Correlation ofRequest(ObjectProvider<RequestCorrelation> requests) {
-        var correlation = requests.getIfAvailable();
+    private static @Nullable Correlation ofRequest(LateBean<RequestCorrelation> request) {
+        var correlation = request.orNull();
         return correlation == null ? null : correlation.current();
     }
 

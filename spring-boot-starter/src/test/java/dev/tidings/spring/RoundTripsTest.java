@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** The round trips in Spring's transactions. Each count includes one statement of the application. */
 class RoundTripsTest {
 
-    private static final String QUEUE = "trips.queue";
+    static final String QUEUE = "trips.queue";
 
     @RegisterExtension
     static final Database database = new Database();
