@@ -59,7 +59,8 @@ public final class WorkerProcess implements AutoCloseable {
             if (!option.isEmpty()) command.add(option);
         var jfr = System.getProperty("bench.jfr." + prefix + library);
         if (jfr != null)
-            command.addAll(List.of("-Xlog:disable", "-XX:StartFlightRecording=settings=profile,filename=" + jfr));
+            command.addAll(
+                    List.of("-Xlog:jfr+startup=off", "-XX:StartFlightRecording=settings=profile,filename=" + jfr));
         command.addAll(List.of(Worker.class.getName(), library.name()));
         command.addAll(place.arguments());
         try {
