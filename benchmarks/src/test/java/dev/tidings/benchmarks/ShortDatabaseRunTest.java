@@ -172,7 +172,7 @@ class ShortDatabaseRunTest {
         var outcomes = new Size(3, 2).run(new BenchPlan(0.2, 1, 1_000, 1).warmedAtMost(0));
 
         assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
-            assertThat(contenders(outcome)).containsExactly("usual", "large");
+            assertThat(contenders(outcome)).containsExactly("usual", "large, one instance", "large");
             assertThat(rounds(outcome))
                     .allSatisfy(round -> assertThat(round.messages()).isPositive());
         });

@@ -19,6 +19,9 @@ final class Fleet implements AutoCloseable {
 
     static final String HEAP = "-Xmx256m";
 
+    /** Only the quick compiler. The optimizing one of eight JVMs would fill two CPUs for longer than the run lasts. */
+    static final String COMPILER = "-XX:TieredStopAtLevel=1";
+
     private final String settings;
     private final List<Process> instances = new ArrayList<>();
 
@@ -39,6 +42,7 @@ final class Fleet implements AutoCloseable {
         var instance = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         HEAP,
+                        COMPILER,
                         "-XX:+ExitOnOutOfMemoryError",
                         "-XX:+DisplayVMOutputToStderr",
                         "-cp",

@@ -65,31 +65,34 @@ public final class Size implements Scenario {
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan)) {
-            var usual = measure(
-                    new Scale(USUAL, Math.ceilDiv(queues, 10), 1, Math.ceilDiv(plan.backlog(), 1_000)), plan, database);
-            var large = measure(new Scale(LARGE, queues, instances, plan.backlog()), plan, database);
+            var usual = new Scale(USUAL, Math.ceilDiv(queues, 10), 1, Math.ceilDiv(plan.backlog(), 1_000));
+            var all = new ArrayList<>(measure(usual, plan, database));
+            all.addAll(measure(new Scale(LARGE, queues, instances, plan.backlog()), plan, database));
             return List.of(
                     ScenarioResult.ofRates(
                             name() + " messages",
                             "inbox and one update a message, spread over all queues, at most "
                                     + FleetLoad.MESSAGES_UNDER_WAY + " under way; default settings and pool, metrics, "
-                                    + Fleet.HEAP + "; CPU is that of the instances. " + database.settings(),
+                                    + Fleet.HEAP + ", " + Fleet.COMPILER + "; CPU is that of the instances. "
+                                    + database.settings(),
                             USUAL,
-                            List.of(usual.messages(), large.messages())),
+                            all.stream().map(Rates::messages).toList()),
                     ScenarioResult.ofRates(
                             name() + " sagas",
                             "new orders of three steps beside the open ones, at most " + FleetLoad.ORDERS_UNDER_WAY
                                     + " under way. A message is a completed order.",
                             USUAL,
-                            List.of(usual.orders(), large.orders())));
+                            all.stream().map(Rates::orders).toList()));
         }
     }
 
-    private Rates measure(Scale scale, BenchPlan plan, DatabaseStage database) throws Exception {
+    /** Measures the first of several instances alone, too. That tells the cost of the size from that of more JVMs. */
+    private List<Rates> measure(Scale scale, BenchPlan plan, DatabaseStage database) throws Exception {
         var schema = "size_" + scale.name();
         database.migrate(schema);
         var sagas = new OpenSagas(database, schema);
         var notes = new ArrayList<String>();
+        var rates = new ArrayList<Rates>();
         try (var stage = Stage.open();
                 var fleet = new Fleet(database.place(stage.uri()), schema, scale.queues());
                 var load = new FleetLoad(stage.uri(), fleet, scale.queues())) {
@@ -104,11 +107,12 @@ public final class Size implements Scenario {
             for (int i = 0; i < scale.queues(); i++) stage.declare(SizedService.queue(i));
             var beforeInstances = database.text("select clock_timestamp()");
             startOnFullQueues(scale, fleet, load, notes);
+            load.await(Figure.ORDERS, 1 + sagas.continueSome(scale.sagas()), 100, () -> {});
+            if (scale.instances() > 1) rates.add(rates(scale.name() + ", one instance", plan, load));
             while (fleet.size() < scale.instances()) {
                 double seconds = fleet.grow();
                 if (fleet.size() == scale.instances()) note(notes, "the last instance starts in %.1f s", seconds);
             }
-            load.await(Figure.ORDERS, 1 + sagas.continueSome(scale.sagas()), 100, () -> {});
             note(
                     notes,
                     "idle: %.0f MB of heap and %d platform threads in an instance, %s connections in all; %s",
@@ -117,14 +121,16 @@ public final class Size implements Scenario {
                     database.text("select count(*) from pg_stat_activity where backend_type = 'client backend'"
                             + " and datname = current_database() and backend_start > '" + beforeInstances + "'"),
                     IdleCost.during(Math.min(IDLE_SECONDS, 7 * plan.seconds()), fleet, database));
-            var messages = rounds(scale, plan, () -> load.messages(plan.seconds()));
-            var orders = rounds(scale, plan, () -> load.orders(plan.seconds()));
+            var whole = rates(scale.name(), plan, load);
             note(
                     notes,
                     "at the end: %.0f MB of heap; %d samples have reported a silent database",
                     fleet.most(Figure.HEAP) / MEGABYTE,
                     fleet.sum(Figure.SILENCES));
-            return new Rates(new Series(scale.name(), String.join("\n  ", notes), messages.rounds()), orders);
+            var noted = new Series(
+                    scale.name(), String.join("\n  ", notes), whole.messages().rounds());
+            rates.add(new Rates(noted, whole.orders()));
+            return rates;
         }
     }
 
@@ -144,9 +150,15 @@ public final class Size implements Scenario {
                 heap.get() / MEGABYTE);
     }
 
-    private Series rounds(Scale scale, BenchPlan plan, Rounds.Turn turn) throws Exception {
+    private Rates rates(String name, BenchPlan plan, FleetLoad load) throws Exception {
+        return new Rates(
+                rounds(name, plan, () -> load.messages(plan.seconds())),
+                rounds(name, plan, () -> load.orders(plan.seconds())));
+    }
+
+    private Series rounds(String name, BenchPlan plan, Rounds.Turn turn) throws Exception {
         return Rounds.fullyWarmed(this, plan.warmedAtMost(Math.min(plan.mostWarmUp(), MOST_WARM_UP)))
-                .of(List.of(new Competitor(scale.name(), "", turn)))
+                .of(List.of(new Competitor(name, "", turn)))
                 .getFirst();
     }
 
