@@ -80,28 +80,27 @@ public final class HandlerCall {
         public <R extends @Nullable Object> R call(Work<R> work) throws Exception {
             couldWork = false;
             var place = lines.toBegin().enter();
-            try {
+            try (var late = LateConnection.watch()) {
                 return transactions.call(begun -> {
                     place.close();
                     couldWork = true;
-                    return clock == null ? work.run(new Open(begun)) : runInTime(work, begun, clock);
+                    var open = new Open(begun, late);
+                    return clock == null ? work.run(open) : runInTime(work, open, clock);
                 });
             } catch (UnavailableException e) {
                 place.failed(e);
                 throw e;
             } finally {
                 place.close();
-                if (isOfFramework) LateConnection.expectNone();
                 watched.hasConnection(false);
             }
         }
 
-        private <R extends @Nullable Object> R runInTime(Work<R> work, Begun begun, HandlerClock time)
-                throws Exception {
+        private <R extends @Nullable Object> R runInTime(Work<R> work, Open open, HandlerClock time) throws Exception {
             time.start();
             try {
-                R result = work.run(new Open(begun));
-                begun.beforeCommit(() -> {}); // JPA writes now, and may wait for a lock
+                R result = work.run(open);
+                open.begun.beforeCommit(() -> {}); // JPA writes now, and may wait for a lock
                 return result;
             } finally {
                 time.stop();
@@ -117,11 +116,13 @@ public final class HandlerCall {
     private final class Open implements Transactions.Begun {
 
         private final Transactions.Begun begun;
+        private final LateConnection late;
         private boolean isTaken;
         private boolean isCommitting;
 
-        Open(Transactions.Begun begun) {
+        Open(Transactions.Begun begun, LateConnection late) {
             this.begun = begun;
+            this.late = late;
         }
 
         @Override
@@ -158,7 +159,7 @@ public final class HandlerCall {
             isOfFramework = shared != null;
             if (shared == null) return null;
             // A framework that owns the transaction hands out its connection without asking here.
-            LateConnection.expect(pool -> clock == null ? inLine(pool) : clock.pausedFor(() -> inLine(pool)));
+            late.through(pool -> clock == null ? inLine(pool) : clock.pausedFor(() -> inLine(pool)));
             if (clock != null) get();
             watched.hasConnection(true);
             return shared;

@@ -2,15 +2,21 @@ package dev.tidings.internal.consumer.pipeline;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the call of a handler when its framework takes the connection, at the first statement. The framework asks its
- * pool directly, so only the thread connects the two.
+ * Tells the call of a handler when its framework takes a connection, at the first statement. The framework asks its
+ * pool directly, so only the thread connects the two. An instance belongs to one thread.
  */
-public final class LateConnection {
+public final class LateConnection implements AutoCloseable {
 
-    private static final ThreadLocal<@Nullable Taker> TAKER = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable LateConnection> WATCHING = new ThreadLocal<>();
+
+    private final List<Connection> taken = new ArrayList<>();
+    private @Nullable Taker taker;
+    private boolean isTaking; // a routing data source may need a connection to find its pool
 
     private LateConnection() {}
 
@@ -23,20 +29,57 @@ public final class LateConnection {
         Connection take(Pool pool) throws SQLException;
     }
 
-    /** Takes a connection. Only the first one of a handler's transaction goes through its taker. */
+    /**
+     * Takes a connection. It goes through the taker only while the thread holds no other one. A thread that holds one
+     * must neither wait in a line nor stop its clock, because others may be waiting for that connection.
+     */
     public static Connection from(Pool pool) throws SQLException {
-        var taker = TAKER.get();
-        if (taker == null) return pool.connect();
-        var connection = taker.take(pool);
-        TAKER.remove();
-        return connection;
+        var watching = WATCHING.get();
+        return watching == null || watching.isTaking ? pool.connect() : watching.take(pool);
     }
 
-    static void expect(Taker taker) {
-        TAKER.set(taker);
+    /** Notes the connections that this thread takes, until the close. */
+    static LateConnection watch() {
+        var watching = new LateConnection();
+        WATCHING.set(watching);
+        return watching;
     }
 
-    static void expectNone() {
-        TAKER.remove();
+    /** Until the close, a lazy connection that has none yet fails on this thread, instead of asking its pool. */
+    static LateConnection refuse() {
+        var watching = watch();
+        watching.through(pool -> {
+            throw new SQLException("the transaction has no connection yet");
+        });
+        return watching;
+    }
+
+    void through(Taker first) {
+        taker = first;
+    }
+
+    private Connection take(Pool pool) throws SQLException {
+        taken.removeIf(LateConnection::isClosed);
+        isTaking = true;
+        try {
+            var connection = taker != null && taken.isEmpty() ? taker.take(pool) : pool.connect();
+            taken.add(connection);
+            return connection;
+        } finally {
+            isTaking = false;
+        }
+    }
+
+    private static boolean isClosed(Connection connection) {
+        try {
+            return connection.isClosed();
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        WATCHING.remove();
     }
 }

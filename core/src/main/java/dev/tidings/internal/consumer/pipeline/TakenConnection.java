@@ -21,6 +21,13 @@ record TakenConnection(Connection connection) {
      * request of a connected client, and the handler may begin another statement until the abort.
      */
     void abort() {
+        var refusing = LateConnection.refuse(); // a lazy connection would wait for the pool, only to be aborted
+        try (refusing) {
+            cancelAndAbort();
+        }
+    }
+
+    private void cancelAndAbort() {
         var driver = attempt(() -> connection.unwrap(driverType("core.BaseConnection")));
         var executor = call(driver, "core.BaseConnection", "getQueryExecutor");
         call(driver, "PGConnection", "cancelQuery");
