@@ -18,6 +18,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class PendingUntilCommit implements TransactionSynchronization {
 
+    /** Marks the commit of a read-only transaction, which has no instance of this class. */
+    private static final TransactionSynchronization READ_IS_OVER = new TransactionSynchronization() {};
+
     private final TransactionExecution transaction;
     private final Function<TransactionExecution, PendingBatch> holding;
     private final Flushing flushing;
@@ -85,14 +88,20 @@ final class PendingUntilCommit implements TransactionSynchronization {
      * {@code afterCommit} or, without synchronization, in {@code afterCompletion}.
      */
     static boolean isJoinable() {
+        if (!TransactionSynchronizationManager.isSynchronizationActive()) return false;
         var held = registered();
-        return TransactionSynchronizationManager.isSynchronizationActive() && (held == null || !held.over);
+        return held == null
+                ? !TransactionSynchronizationManager.getSynchronizations().contains(READ_IS_OVER)
+                : !held.over;
     }
 
     /** Records that all callbacks before the commit have returned. */
     static void commits() {
         var held = registered();
         if (held != null) held.over = true;
+        else if (TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isCurrentTransactionReadOnly())
+            TransactionSynchronizationManager.registerSynchronization(READ_IS_OVER);
     }
 
     /** Returns whether the commit has begun, so that the database may have committed. */

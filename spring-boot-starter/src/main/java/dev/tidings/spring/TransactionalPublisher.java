@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * A publisher that uses the transaction of the calling thread: the transaction of the handler that runs on it, or else
@@ -95,7 +96,7 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
 
     private static Transaction transactionOfSpring(String call) {
         var held = PendingUntilCommit.ofThread();
-        if (held == null) throw new IllegalStateException(call + NO_TRANSACTION + "Make the method @Transactional.");
+        if (held == null) throw new IllegalStateException(call + NO_TRANSACTION + remedy() + ".");
         return held;
     }
 
@@ -104,9 +105,15 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
         if (held != null) return held;
         var publisher = direct.get();
         if (publisher == null)
-            throw new IllegalStateException("publish " + nameOf(published) + NO_TRANSACTION
-                    + "Make the method @Transactional, or call Tidings.publisher() to publish without a transaction.");
+            throw new IllegalStateException("publish " + nameOf(published) + NO_TRANSACTION + remedy()
+                    + ", or call Tidings.publisher() to publish without a transaction.");
         return publisher;
+    }
+
+    private static String remedy() {
+        return TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                ? "Make the method @Transactional without readOnly"
+                : "Make the method @Transactional";
     }
 
     /** Returns only types, because data does not belong in an exception. */

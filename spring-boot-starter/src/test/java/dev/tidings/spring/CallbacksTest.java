@@ -1,6 +1,7 @@
 package dev.tidings.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.PublishOptions;
@@ -92,6 +93,32 @@ class CallbacksTest {
         });
     }
 
+    @Test
+    void work_after_the_commit_of_a_read_only_transaction_has_its_own() {
+        application().run(context -> {
+            readOnly(context)
+                    .executeWithoutResult(status -> register(new TransactionSynchronization() {
+                        @Override
+                        public void afterCommit() {
+                            context.getBean(Tidings.class).inTransaction(tx -> tx.publish(new LogWritten("was read")));
+                        }
+                    }));
+
+            await().until(() -> harbour.entries().equals(List.of("was read")));
+        });
+    }
+
+    @Test
+    void a_publish_in_a_read_only_transaction_names_that_cause() {
+        application().run(context -> {
+            var publisher = context.getBean(Publisher.class);
+
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> readOnly(context).execute(status -> publisher.publish(new LogWritten("read"))))
+                    .withMessageContaining("without readOnly");
+        });
+    }
+
     /** Its own transaction would wait for a lock that its thread already holds. */
     @Test
     void work_before_the_completion_joins_the_transaction() {
@@ -126,6 +153,12 @@ class CallbacksTest {
 
     private static void register(TransactionSynchronization synchronization) {
         TransactionSynchronizationManager.registerSynchronization(synchronization);
+    }
+
+    private static TransactionTemplate readOnly(ApplicationContext context) {
+        var template = template(context);
+        template.setReadOnly(true);
+        return template;
     }
 
     private static TransactionTemplate template(ApplicationContext context) {
