@@ -22,9 +22,12 @@ public final class HeldSnapshot implements Scenario {
     private static final long PER_RENEWAL =
             PER_SECOND * RelaySettings.DEFAULT.lease().toSeconds() / 3;
 
-    /** Leaves a dead version of each row. It never waits for the relay, so the two cannot deadlock. */
-    private static final String RENEWAL =
-            "update tidings.%1$s set epoch = epoch where lane in (select lane from tidings.%1$s for update skip locked)";
+    /**
+     * Leaves a dead version of each row. It never waits for the relay, so the two cannot deadlock. The array is built
+     * once: as a join, the statement can hold its locks for longer than a lease.
+     */
+    private static final String RENEWAL = "update tidings.%1$s set epoch = epoch"
+            + " where lane = any(array(select lane from tidings.%1$s for update skip locked))";
 
     /** Draws an id in each lane that never gets a row, as a rollback does. */
     private static final String ROLLBACKS =
