@@ -9,6 +9,7 @@ import dev.tidings.spring.SmallPoolTest.BusyPool;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,26 @@ class WaitForThePoolTest {
         handleOne(() -> new CountDownLatch(1).await());
 
         assertThat(takenByWatcher).hasValue(0);
+    }
+
+    /** No connection was aborted, so only the clock keeps this handler from its commit. */
+    @Test
+    void a_handler_whose_first_statement_comes_after_its_timeout_commits_nothing_and_keeps_no_connection() {
+        var hasEnded = new AtomicBoolean();
+
+        handleOne(() -> {
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException ignored) {
+                berth();
+            } finally {
+                hasEnded.set(true);
+            }
+        });
+
+        await().untilTrue(hasEnded);
+        await().until(() -> connections.getHikariPoolMXBean().getActiveConnections() == 0);
+        assertThat(database.berths()).isEmpty();
     }
 
     private void handleOne(Work work) {
