@@ -2,6 +2,7 @@ package dev.tidings.benchmarks.contender;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Changes one row for each message, in turn, so that no transaction waits for another. Thread-safe. */
@@ -9,7 +10,9 @@ final class Accounts {
 
     private static final String CHANGE = "update bench.account set balance = balance + 1 where id = ?";
 
-    private final AtomicInteger next = new AtomicInteger();
+    /** Begins anywhere, so that the instances of a service do not move in step. */
+    private final AtomicInteger next =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(Schemas.ACCOUNTS));
 
     /** Like {@link #change}, for a library whose handlers must not throw checked exceptions. */
     void changeIn(Connection transaction) {
