@@ -8,14 +8,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Signals between instances by LISTEN and NOTIFY. The sender never uses an application's transaction, because
- * PostgreSQL commits notifying transactions one after the other.
+ * PostgreSQL commits notifying transactions one after the other. The payload has the bits of the lanes as a hexadecimal
+ * number. A notification without one is for all lanes.
  *
  * <p>A listener needs a session of its own, and a pooler in transaction mode gives sessions to other clients. So an
  * instance behind a pooler listens only if it has direct connections.
@@ -37,6 +41,8 @@ final class PostgresSignal implements OutboxSignal {
      */
     private static final Duration KEEPS_OF_POOL = Duration.ofSeconds(1);
 
+    private static final long ALL_LANES = -1;
+
     private static final int LISTENS_AT_A_TIME_MILLIS = 200;
 
     private final Database database;
@@ -44,6 +50,7 @@ final class PostgresSignal implements OutboxSignal {
     private final String channel;
     private final Environment environment;
     private final Semaphore wanted = new Semaphore(0);
+    private final AtomicLong wantedLanes = new AtomicLong();
 
     /** @param direct connections only for listening; null to listen on connections of the pool */
     PostgresSignal(Database database, @Nullable Database direct, Schema schema, Environment environment) {
@@ -55,11 +62,22 @@ final class PostgresSignal implements OutboxSignal {
 
     @Override
     public void send() {
+        send(ALL_LANES);
+    }
+
+    @Override
+    public void send(long lanes) {
+        wantedLanes.accumulateAndGet(lanes, (some, more) -> some | more);
         if (wanted.availablePermits() == 0) wanted.release();
     }
 
     @Override
     public Listening listen(Runnable heard) {
+        return listenForLanes(lanes -> heard.run());
+    }
+
+    @Override
+    public Listening listenForLanes(LongConsumer heard) {
         var listener = new Listener(heard);
         var sender = BackgroundTask.of("tidings-signal-sender", environment, pauses(), this::sendWanted);
         listener.task.start();
@@ -89,10 +107,13 @@ final class PostgresSignal implements OutboxSignal {
     private Duration sendWanted() throws SQLException, InterruptedException {
         wanted.acquire();
         wanted.drainPermits();
+        long lanes = wantedLanes.getAndSet(0);
+        if (lanes == 0) return Duration.ZERO; // the last notification has taken them along
         database.call(connection -> {
             try (var statement = connection.createStatement()) {
                 // A notification may be lost, so the commit does not wait for the disk. Both statements share it.
-                return statement.execute("select set_config('synchronous_commit', 'off', true); notify " + channel);
+                return statement.execute("select set_config('synchronous_commit', 'off', true); notify " + channel
+                        + ", '" + Long.toHexString(lanes) + "'");
             }
         });
         return APART;
@@ -101,11 +122,11 @@ final class PostgresSignal implements OutboxSignal {
     /** Listens to the signals of other instances. Behind a pooler the listener ends, and the sender continues. */
     private final class Listener {
 
-        private final Runnable heard;
+        private final LongConsumer heard;
         private final BackgroundTask task =
                 BackgroundTask.of("tidings-signal-listener", environment, pauses(), this::hear);
 
-        Listener(Runnable heard) {
+        Listener(LongConsumer heard) {
             this.heard = heard;
         }
 
@@ -130,7 +151,7 @@ final class PostgresSignal implements OutboxSignal {
             try (var statement = connection.createStatement()) {
                 statement.execute("listen " + channel);
             }
-            heard.run(); // earlier signals may be lost
+            heard.accept(ALL_LANES); // earlier signals may be lost
             try {
                 listenOn(connection, nanos);
                 return true;
@@ -145,7 +166,7 @@ final class PostgresSignal implements OutboxSignal {
             long asked = began;
             while (!task.isStopping() && environment.nanoTime() - began < nanos) {
                 var notifications = notified.getNotifications(LISTENS_AT_A_TIME_MILLIS);
-                if (notifications != null && notifications.length > 0) heard.run();
+                if (notifications != null && notifications.length > 0) heard.accept(lanesOf(notifications));
                 // A firewall may drop a connection silently.
                 if (environment.nanoTime() - asked > ASKS_EVERY.toNanos()) {
                     if (!connection.isValid(5))
@@ -153,6 +174,16 @@ final class PostgresSignal implements OutboxSignal {
                     asked = environment.nanoTime();
                 }
             }
+        }
+    }
+
+    private static long lanesOf(PGNotification[] notifications) {
+        long lanes = 0;
+        try {
+            for (var each : notifications) lanes |= Long.parseUnsignedLong(each.getParameter(), 16);
+            return lanes;
+        } catch (NumberFormatException e) {
+            return ALL_LANES;
         }
     }
 

@@ -60,6 +60,35 @@ class ListeningTest {
     }
 
     @Test
+    void a_signal_carries_its_lanes() {
+        var signal = signal(new Database(direct.pool()));
+        var lanes = new CopyOnWriteArrayList<Long>();
+        listening = signal.listenForLanes(lanes::add);
+        await().until(() -> lanes.size() == 1);
+
+        signal.send(1L << 63 | 1L << 4);
+        await().until(() -> lanes.size() == 2);
+        signal.send(1);
+
+        await().untilAsserted(() -> assertThat(lanes).containsExactly(-1L, 1L << 63 | 1L << 4, 1L));
+    }
+
+    /** The release 9e1fd961 sends no payload. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", 'wake up'"})
+    void a_notification_that_names_no_lanes_is_for_all(String payload) throws SQLException {
+        var lanes = new CopyOnWriteArrayList<Long>();
+        listening = signal(new Database(direct.pool())).listenForLanes(lanes::add);
+        await().until(() -> lanes.size() == 1);
+
+        try (var statement = pooled.connection().createStatement()) {
+            statement.execute("notify listening_outbox" + payload);
+        }
+
+        await().untilAsserted(() -> assertThat(lanes).containsExactly(-1L, -1L));
+    }
+
+    @Test
     void the_listening_connection_regularly_returns_to_its_pool() {
         var channelsAtReturn = new CopyOnWriteArrayList<List<String>>();
         pooled.answer(

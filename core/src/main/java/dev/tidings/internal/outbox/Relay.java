@@ -22,8 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,9 +60,9 @@ public final class Relay {
     private final UnreadLanes unread;
     private final OutboxLimit limit;
     private final BackgroundTask task;
-    private final Set<Integer> lanesHere = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lifecycle = new ReentrantLock();
     private OutboxSignal.@Nullable Listening listening; // guarded by lifecycle
+    private volatile long lanesHere; // one bit for each lane
     private int turn;
     private OutboxRecords.Place stranded = OutboxRecords.Place.FIRST; // for the relay's thread, like the next field
     private long lookForStrandedAt;
@@ -117,7 +115,7 @@ public final class Relay {
         lifecycle.lock();
         try {
             if (listening != null || task.isStopping()) return;
-            listening = signal.listen(this::wakeHere);
+            listening = signal.listenForLanes(this::heard);
             due.start();
             limit.start();
             task.start();
@@ -150,23 +148,30 @@ public final class Relay {
 
     /** Returns how many lanes this relay holds. */
     public int lanes() {
-        return lanesHere.size();
+        return Long.bitCount(lanesHere);
     }
 
     /** Wakes the relays that hold the lanes of committed messages. */
     void wake(List<PendingMessage> messages) {
-        long here = 0;
-        boolean elsewhere = false;
-        for (var each : messages) {
-            int lane = laneOf(each);
-            if (lanesHere.contains(lane)) here |= UnreadLanes.of(lane);
-            else elsewhere = true;
-        }
+        long lanes = 0;
+        for (var each : messages) lanes |= UnreadLanes.of(laneOf(each));
+        long elsewhere = wakeFor(lanes);
+        if (elsewhere != 0) signal.send(elsewhere);
+    }
+
+    private void heard(long lanes) {
+        if (lanes == UnreadLanes.ALL) wakeHere();
+        else wakeFor(lanes);
+    }
+
+    /** Wakes this relay if it holds any of these lanes. Returns the others. */
+    private long wakeFor(long lanes) {
+        long here = lanes & lanesHere;
         if (here != 0) {
             unread.add(here);
             task.wake();
         }
-        if (elsewhere) signal.send();
+        return lanes & ~here;
     }
 
     private void wakeHere() {
@@ -226,7 +231,7 @@ public final class Relay {
     }
 
     private void leave() {
-        lanesHere.clear();
+        lanesHere = 0;
         try {
             leases.leave();
         } catch (SQLException | RuntimeException | Error e) {
@@ -281,10 +286,9 @@ public final class Relay {
     }
 
     private void noteLanes() {
-        var now = leases.lanes();
-        if (lanesHere.equals(now)) return;
-        lanesHere.retainAll(now);
-        lanesHere.addAll(now);
+        long lanes = 0;
+        for (int lane : leases.lanes()) lanes |= UnreadLanes.of(lane);
+        lanesHere = lanes;
     }
 
     /** Rotates the lanes, so that none always comes last. */

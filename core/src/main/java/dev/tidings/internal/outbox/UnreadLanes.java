@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides which lanes the relay reads in a pass, and how long it sleeps afterwards. A commit of this instance names its
- * lanes, so only these are read. Signals, polls and passes that may have left rows read all lanes.
+ * Decides which lanes the relay reads in a pass, and how long it sleeps afterwards. A commit or a signal names its
+ * lanes, so only these are read. Other signals, polls and passes that may have left rows read all lanes.
  *
  * <p>A set of lanes is a {@code long} with one bit for each lane. Any thread may add lanes. The other methods are for the
  * relay's thread.
@@ -39,7 +39,7 @@ final class UnreadLanes {
         return 1L << lane;
     }
 
-    /** Notes lanes in which this instance has committed rows. */
+    /** Notes lanes in which an instance has committed rows. */
     void add(long lanes) {
         committed.accumulateAndGet(lanes, (some, more) -> some | more);
     }

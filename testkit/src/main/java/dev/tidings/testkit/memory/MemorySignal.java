@@ -3,6 +3,7 @@ package dev.tidings.testkit.memory;
 import dev.tidings.spi.store.OutboxSignal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
 
 /** A signal in memory. It calls all listeners of its store in the sender's thread. */
 final class MemorySignal implements OutboxSignal {
@@ -12,9 +13,9 @@ final class MemorySignal implements OutboxSignal {
     /** A listener. Not a record, because listeners with the same callback must differ. */
     private final class Ear implements Listening {
 
-        private final Runnable heard;
+        private final LongConsumer heard;
 
-        Ear(Runnable heard) {
+        Ear(LongConsumer heard) {
             this.heard = heard;
         }
 
@@ -26,11 +27,21 @@ final class MemorySignal implements OutboxSignal {
 
     @Override
     public void send() {
-        listening.forEach(ear -> ear.heard.run());
+        send(-1);
+    }
+
+    @Override
+    public void send(long lanes) {
+        listening.forEach(ear -> ear.heard.accept(lanes));
     }
 
     @Override
     public Listening listen(Runnable heard) {
+        return listenForLanes(lanes -> heard.run());
+    }
+
+    @Override
+    public Listening listenForLanes(LongConsumer heard) {
         var ear = new Ear(heard);
         listening.add(ear);
         return ear;

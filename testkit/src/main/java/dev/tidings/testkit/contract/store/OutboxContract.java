@@ -284,6 +284,25 @@ interface OutboxContract {
     }
 
     @Test
+    default void a_signal_reaches_the_listeners_of_its_lanes() throws Exception {
+        var here = fixture().store().outbox().signal();
+        var there = fixture().store().outbox().signal();
+        long lanes = 1L | 1L << (Lane.COUNT - 1);
+        var heard = new AtomicInteger();
+        var listening = List.of(
+                here.listenForLanes(named -> heard.addAndGet((named & lanes) == lanes ? 1 : 0)),
+                there.listenForLanes(named -> {}));
+        try {
+            eventually().until(() -> {
+                there.send(lanes);
+                return heard.get() > 2; // one signal may be left over
+            });
+        } finally {
+            listening.forEach(OutboxSignal.Listening::close);
+        }
+    }
+
+    @Test
     default void the_view_counts_pending_rows_and_shows_their_age() throws Exception {
         var view = fixture().store().outboxView();
         assertThat(view.status().pending()).isZero();

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** Records the calls of ports, and makes calls fail for a test. */
@@ -79,6 +80,17 @@ final class Ports implements PortCalls.Mishaps, Wiring {
             @Override
             public Listening listen(Runnable heard) {
                 return sound.listen(heard);
+            }
+
+            @Override
+            public void send(long lanes) {
+                note("OutboxSignal.send");
+                sound.send(lanes);
+            }
+
+            @Override
+            public Listening listenForLanes(LongConsumer heard) {
+                return sound.listenForLanes(heard);
             }
         };
     }

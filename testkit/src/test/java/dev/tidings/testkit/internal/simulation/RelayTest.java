@@ -13,6 +13,7 @@ import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** When committed messages leave, and in which order. */
@@ -254,6 +255,25 @@ class RelayTest {
         assertThat(stage.called("Lanes.renew").stream().filter(at -> at.compareTo(ofSeconds(10)) > 0))
                 .as("it must find out which lanes it still has")
                 .hasSizeGreaterThanOrEqualTo(14);
+    }
+
+    @Test
+    void a_commit_wakes_only_the_relay_of_its_lane() {
+        var instances = Stream.of("one", "two", "three", "four")
+                .map(name -> relays.start(name).instance())
+                .toList();
+        stage.passes(ofMinutes(1));
+
+        for (var instance : instances) {
+            stage.passes(ofMillis(7));
+            int before = stage.called("OutboxRecords.claim").size();
+
+            instance.transacts(tx -> tx.publish(NORTH));
+            stage.passes(ofMillis(2));
+
+            assertThat(relays.pending()).isZero();
+            assertThat(stage.called("OutboxRecords.claim")).hasSize(before + 1);
+        }
     }
 
     @Test
