@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class PostgresSignal implements OutboxSignal {
     private final Environment environment;
     private final Semaphore wanted = new Semaphore(0);
     private final AtomicLong wantedLanes = new AtomicLong();
+    private final AtomicBoolean wantsNoLanes = new AtomicBoolean();
 
     /** @param direct connections only for listening; null to listen on connections of the pool */
     PostgresSignal(Database database, @Nullable Database direct, Schema schema, Environment environment) {
@@ -62,12 +64,13 @@ final class PostgresSignal implements OutboxSignal {
 
     @Override
     public void send() {
-        send(ALL_LANES);
+        sendForLanes(ALL_LANES);
     }
 
     @Override
-    public void send(long lanes) {
-        wantedLanes.accumulateAndGet(lanes, (some, more) -> some | more);
+    public void sendForLanes(long lanes) {
+        if (lanes == 0) wantsNoLanes.set(true);
+        else wantedLanes.accumulateAndGet(lanes, (some, more) -> some | more);
         if (wanted.availablePermits() == 0) wanted.release();
     }
 
@@ -79,14 +82,15 @@ final class PostgresSignal implements OutboxSignal {
     @Override
     public Listening listenForLanes(LongConsumer heard) {
         var listener = new Listener(heard);
-        var sender = BackgroundTask.of("tidings-signal-sender", environment, pauses(), this::sendWanted);
+        var sender = BackgroundTask.of("tidings-signal-sender", environment, pauses(), new Sender());
         listener.task.start();
         sender.start();
         return () -> {
             listener.task.stop();
             sender.stop();
-            sender.interrupt();
+            wanted.release();
             endInTime(listener.task);
+            endInTime(sender);
         };
     }
 
@@ -94,37 +98,60 @@ final class PostgresSignal implements OutboxSignal {
         return new FailurePauses(AFTER_FAILURE, LONGEST_AFTER_FAILURE);
     }
 
-    /** Waits for the listener to end by itself, because an interrupt would close its connection. */
-    private static void endInTime(BackgroundTask listener) {
+    /** Waits for a task to end by itself, because an interrupt would close its connection. */
+    private static void endInTime(BackgroundTask task) {
         try {
-            if (!listener.awaitEnd(Duration.ofMillis(3L * LISTENS_AT_A_TIME_MILLIS))) listener.interrupt();
+            if (!task.awaitEnd(Duration.ofMillis(3L * LISTENS_AT_A_TIME_MILLIS))) task.interrupt();
         } catch (InterruptedException e) {
-            listener.interrupt();
+            task.interrupt();
             Thread.currentThread().interrupt();
         }
     }
 
-    private Duration sendWanted() throws SQLException, InterruptedException {
-        wanted.acquire();
-        wanted.drainPermits();
-        long lanes = wantedLanes.getAndSet(0);
-        if (lanes == 0) return Duration.ZERO; // the last notification has taken them along
-        database.call(connection -> {
-            try (var statement = connection.createStatement()) {
-                // A notification may be lost, so the commit does not wait for the disk. Both statements share it.
-                return statement.execute("select set_config('synchronous_commit', 'off', true); notify " + channel
-                        + ", '" + Long.toHexString(lanes) + "'");
+    private final class Sender implements BackgroundTask.Pass {
+
+        @Override
+        public Duration run() throws SQLException, InterruptedException {
+            wanted.acquire();
+            wanted.drainPermits();
+            sendWanted();
+            return APART;
+        }
+
+        /** Sends the signals of the last commits, and of a relay that leaves. */
+        @Override
+        public void end(boolean interrupted) {
+            try {
+                if (!interrupted) sendWanted();
+            } catch (SQLException | RuntimeException e) {
+                log.debug("the last signal is lost: {}", e.toString());
             }
-        });
-        return APART;
+        }
+
+        private void sendWanted() throws SQLException {
+            long lanes = wantedLanes.getAndSet(0);
+            if (lanes != 0) notifyOf(lanes);
+            if (wantsNoLanes.getAndSet(false)) notifyOf(0);
+        }
+
+        private void notifyOf(long lanes) throws SQLException {
+            database.call(connection -> {
+                try (var statement = connection.createStatement()) {
+                    // A notification may be lost, so the commit does not wait for the disk. Both statements share it.
+                    return statement.execute("select set_config('synchronous_commit', 'off', true); notify " + channel
+                            + ", '" + Long.toHexString(lanes) + "'");
+                }
+            });
+        }
     }
 
     /** Listens to the signals of other instances. Behind a pooler the listener ends, and the sender continues. */
     private final class Listener {
 
         private final LongConsumer heard;
+        private final FailurePauses pauses = pauses();
         private final BackgroundTask task =
-                BackgroundTask.of("tidings-signal-listener", environment, pauses(), this::hear);
+                BackgroundTask.of("tidings-signal-listener", environment, pauses, this::hear);
 
         Listener(LongConsumer heard) {
             this.heard = heard;
@@ -166,7 +193,8 @@ final class PostgresSignal implements OutboxSignal {
             long asked = began;
             while (!task.isStopping() && environment.nanoTime() - began < nanos) {
                 var notifications = notified.getNotifications(LISTENS_AT_A_TIME_MILLIS);
-                if (notifications != null && notifications.length > 0) heard.accept(lanesOf(notifications));
+                pauses.over(); // a direct listener's pass ends only with a failure
+                if (notifications != null) for (var each : notifications) heard.accept(lanesOf(each));
                 // A firewall may drop a connection silently.
                 if (environment.nanoTime() - asked > ASKS_EVERY.toNanos()) {
                     if (!connection.isValid(5))
@@ -177,11 +205,9 @@ final class PostgresSignal implements OutboxSignal {
         }
     }
 
-    private static long lanesOf(PGNotification[] notifications) {
-        long lanes = 0;
+    private static long lanesOf(PGNotification notification) {
         try {
-            for (var each : notifications) lanes |= Long.parseUnsignedLong(each.getParameter(), 16);
-            return lanes;
+            return Long.parseUnsignedLong(notification.getParameter(), 16);
         } catch (NumberFormatException e) {
             return ALL_LANES;
         }

@@ -35,7 +35,7 @@ class ListeningTest {
 
     private final AtomicLong now = new AtomicLong(Duration.ofDays(1).toNanos());
     private final AtomicInteger heard = new AtomicInteger();
-    private final AtomicInteger pauses = new AtomicInteger();
+    private final List<Duration> pauses = new CopyOnWriteArrayList<>();
     private OutboxSignal.Listening listening = () -> {};
 
     ListeningTest() throws SQLException {}
@@ -66,11 +66,38 @@ class ListeningTest {
         listening = signal.listenForLanes(lanes::add);
         await().until(() -> lanes.size() == 1);
 
-        signal.send(1L << 63 | 1L << 4);
+        signal.sendForLanes(1L << 63 | 1L << 4);
         await().until(() -> lanes.size() == 2);
-        signal.send(1);
+        signal.sendForLanes(1);
 
         await().untilAsserted(() -> assertThat(lanes).containsExactly(-1L, 1L << 63 | 1L << 4, 1L));
+    }
+
+    @Test
+    void a_close_sends_the_last_signals() throws SQLException {
+        var lanes = new CopyOnWriteArrayList<Long>();
+        listening = signal(new Database(direct.pool())).listenForLanes(lanes::add);
+        await().until(() -> lanes.size() == 1);
+
+        try (var own = new OneSession()) {
+            var leaving = signal(new Database(own.pool()));
+            var itsListening = leaving.listen(() -> {});
+            leaving.sendForLanes(4);
+            leaving.sendForLanes(0);
+            itsListening.close();
+        }
+
+        await().untilAsserted(() -> assertThat(lanes).containsExactlyInAnyOrder(-1L, 4L, 0L));
+    }
+
+    @Test
+    void failures_of_a_direct_listener_do_not_add_up() {
+        direct.answer("isValid", () -> false);
+        listen(signal(new Database(direct.pool())));
+
+        advanceUntil(Duration.ofSeconds(31), () -> heard.get() > 3);
+
+        assertThat(pauses).isNotEmpty().allMatch(pause -> pause.compareTo(Duration.ofSeconds(1)) <= 0);
     }
 
     /** The release 9e1fd961 sends no payload. */
@@ -100,7 +127,7 @@ class ListeningTest {
         advanceUntil(Duration.ofSeconds(1), () -> heard.get() > 1);
 
         assertThat(channelsAtReturn).containsOnly(List.of());
-        assertThat(pauses).hasValue(0);
+        assertThat(pauses).isEmpty();
     }
 
     @Test
@@ -170,7 +197,7 @@ class ListeningTest {
 
         listening = signal(null).listen(heard::incrementAndGet);
 
-        await().until(() -> pauses.get() > 0);
+        await().until(() -> !pauses.isEmpty());
         assertThat(pooled.calls("getAutoCommit")).isOne();
     }
 
@@ -189,7 +216,7 @@ class ListeningTest {
 
     private PostgresSignal signal(@Nullable Database listensOn) {
         var environment = OneSession.proxy(Environment.class, (self, method, arguments) -> {
-            if (method.getName().equals("tryAcquire")) pauses.incrementAndGet();
+            if (method.getName().equals("tryAcquire")) pauses.add((Duration) arguments[2]);
             try {
                 return method.getName().equals("nanoTime") ? now.get() : method.invoke(Environment.system(), arguments);
             } catch (InvocationTargetException e) {

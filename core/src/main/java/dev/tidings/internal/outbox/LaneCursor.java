@@ -77,6 +77,12 @@ final class LaneCursor {
                 lane, epoch, coversAllBelow ? highest : NOTHING_NEW, ids, sweeps ? range : OutboxRecords.Sweep.NONE);
     }
 
+    /** Returns how many nanoseconds new rows must still wait for a search of the range. The maximum if they need not. */
+    long untilSweep(long now) {
+        long left = lastSweep + sweepEvery - now;
+        return range.to() > 0 && lastSweep != 0 && left > 0 ? left : Long.MAX_VALUE;
+    }
+
     /** Returns whether rows may appear that no signal announces. */
     boolean expectsMore() {
         return !missing.isEmpty() || !again.isEmpty() || range.to() > 0;

@@ -33,6 +33,8 @@ final class Leases {
     private long due;
     private boolean begun;
     private int share = Lane.COUNT;
+    private int owners;
+    private long ownersChanged;
 
     Leases(Lanes lanes, String owner, RelaySettings settings, Environment environment) {
         this.lanes = lanes;
@@ -99,13 +101,15 @@ final class Leases {
         long now = environment.nanoTime(); // read first, so that the lease ends here before it ends in the database
         var renewal = lanes.renew(owner, settings.lease());
         adopt(renewal.held());
+        if (!begun || renewal.owners() != owners) ownersChanged = now;
+        owners = renewal.owners();
         since = now;
         begun = true;
         due = now + settings.lease().toNanos() / 3;
         share = Math.ceilDiv(Lane.COUNT, Math.max(1, renewal.owners()));
     }
 
-    /** Makes {@link #keep} ask again, because lanes may be lost after a failure of the database. */
+    /** Makes {@link #keep} ask again, because lanes are free, or may be lost after a failure of the database. */
     void lookAgain() {
         due = environment.nanoTime();
     }
@@ -127,9 +131,10 @@ final class Leases {
         var taken = lanes.take(owner, share - cursors.size(), settings.lease());
         taken.forEach((lane, epoch) -> cursors.put(lane, new LaneCursor(lane, epoch)));
         if (!taken.isEmpty()) log.info("took lanes, owner={} lanes={} new={}", owner, cursors.size(), taken.size());
-        // Instances with too many lanes give some back soon.
-        if (cursors.size() < share)
-            due = environment.nanoTime() + settings.lease().toNanos() / 20;
+        // After a change, others give lanes back, or their leases end. Later the rest stays with them: shares round up.
+        long now = environment.nanoTime();
+        if (cursors.size() < share && now - ownersChanged < 2 * settings.lease().toNanos())
+            due = now + settings.lease().toNanos() / 20;
     }
 
     /** Drops the cursors of lost lanes. A lane that was lost and taken again has a new epoch and gets a new cursor. */

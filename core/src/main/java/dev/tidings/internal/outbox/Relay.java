@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,9 @@ public final class Relay {
     /** Poll interval for held rows whose predecessor is gone. */
     private static final Duration LOOK_FOR_STRANDED = Duration.ofSeconds(1);
 
+    /** As a signal, it says that a relay has given its lanes back. */
+    private static final long NO_LANES = 0;
+
     private final Outbox outbox;
     private final Schedule schedule;
     private final DueMessages due;
@@ -62,6 +66,7 @@ public final class Relay {
     private final BackgroundTask task;
     private final ReentrantLock lifecycle = new ReentrantLock();
     private OutboxSignal.@Nullable Listening listening; // guarded by lifecycle
+    private final AtomicBoolean lanesAreFree = new AtomicBoolean();
     private volatile long lanesHere; // one bit for each lane
     private int turn;
     private OutboxRecords.Place stranded = OutboxRecords.Place.FIRST; // for the relay's thread, like the next field
@@ -129,12 +134,13 @@ public final class Relay {
      * start.
      */
     public void close(Duration timeout) {
+        OutboxSignal.Listening signals;
         lifecycle.lock();
         try {
             task.stop();
             due.close();
             limit.close();
-            if (listening != null) listening.close();
+            signals = listening;
         } finally {
             lifecycle.unlock();
         }
@@ -144,6 +150,7 @@ public final class Relay {
             task.interrupt();
             Thread.currentThread().interrupt();
         }
+        if (signals != null) signals.close(); // last, because the relay sends a signal when it leaves
     }
 
     /** Returns how many lanes this relay holds. */
@@ -156,11 +163,12 @@ public final class Relay {
         long lanes = 0;
         for (var each : messages) lanes |= UnreadLanes.of(laneOf(each));
         long elsewhere = wakeFor(lanes);
-        if (elsewhere != 0) signal.send(elsewhere);
+        if (elsewhere != 0) signal.sendForLanes(elsewhere);
     }
 
     private void heard(long lanes) {
-        if (lanes == UnreadLanes.ALL) wakeHere();
+        if (lanes == NO_LANES) lanesAreFree.set(true);
+        if (lanes == NO_LANES || lanes == UnreadLanes.ALL) wakeHere();
         else wakeFor(lanes);
     }
 
@@ -193,10 +201,10 @@ public final class Relay {
 
         @Override
         public Duration run() throws SQLException, InterruptedException {
+            if (lanesAreFree.getAndSet(false)) leases.lookAgain();
             boolean published = pass(unread.begin(environment.nanoTime()));
             long now = environment.nanoTime();
-            var sleep =
-                    unread.end(published, expectsMore(), now, leases.begun() ? leases.untilDue(now) : Long.MAX_VALUE);
+            var sleep = unread.end(published, expectsMore(), now, untilDue(now));
             return published ? Duration.ZERO : sleep;
         }
 
@@ -226,6 +234,13 @@ public final class Relay {
         }
     }
 
+    /** Returns the nanoseconds until the next renewal or search of a gap. */
+    private long untilDue(long now) {
+        long until = leases.begun() ? leases.untilDue(now) : Long.MAX_VALUE;
+        for (var cursor : leases.cursors()) until = Math.min(until, cursor.untilSweep(now));
+        return until;
+    }
+
     private boolean expectsMore() {
         return leases.cursors().stream().anyMatch(LaneCursor::expectsMore);
     }
@@ -234,6 +249,7 @@ public final class Relay {
         lanesHere = 0;
         try {
             leases.leave();
+            signal.sendForLanes(NO_LANES);
         } catch (SQLException | RuntimeException | Error e) {
             log.debug("cannot give lanes back, owner={}; their leases will end: {}", owner, e.toString());
         }

@@ -14,9 +14,10 @@ public interface OutboxSignal {
     /**
      * Sends a signal that names lanes, so that only their relays look. By default, it is a signal for all lanes.
      *
-     * @param lanes one bit for each {@link Lane}, the lowest for lane 0
+     * @param lanes one bit for each {@link Lane}, the lowest for lane 0. No bits say that a relay has given its lanes
+     *     back, so that the others take them at once
      */
-    default void send(long lanes) {
+    default void sendForLanes(long lanes) {
         send();
     }
 
@@ -30,7 +31,7 @@ public interface OutboxSignal {
     /**
      * Begins to listen, and passes on the lanes that signals name.
      *
-     * @param heard gets one bit for each lane, and all bits for a signal that names none; must not block
+     * @param heard gets the bits of {@link #sendForLanes}, and all bits for {@link #send}; must not block
      */
     default Listening listenForLanes(LongConsumer heard) {
         return listen(() -> heard.accept(-1));

@@ -27,11 +27,11 @@ final class MemorySignal implements OutboxSignal {
 
     @Override
     public void send() {
-        send(-1);
+        sendForLanes(-1);
     }
 
     @Override
-    public void send(long lanes) {
+    public void sendForLanes(long lanes) {
         listening.forEach(ear -> ear.heard.accept(lanes));
     }
 

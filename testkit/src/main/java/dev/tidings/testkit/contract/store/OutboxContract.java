@@ -294,7 +294,7 @@ interface OutboxContract {
                 there.listenForLanes(named -> {}));
         try {
             eventually().until(() -> {
-                there.send(lanes);
+                there.sendForLanes(lanes);
                 return heard.get() > 2; // one signal may be left over
             });
         } finally {

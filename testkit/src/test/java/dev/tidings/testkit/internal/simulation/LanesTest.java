@@ -145,6 +145,32 @@ class LanesTest {
     }
 
     @Test
+    void the_lanes_of_a_closed_relay_move_at_once() {
+        var one = relays.start("one").instance();
+        var two = relays.start("two").instance();
+        relays.start("three");
+        stage.passes(ofMillis(60_500));
+        one.close();
+        var before = stage.now();
+
+        relays.publish(two, 100);
+
+        assertThat(stage.now().minus(before)).isLessThan(ofMillis(50));
+    }
+
+    /** Three relays hold 22, 22 and 20 lanes. */
+    @Test
+    void a_relay_with_the_smaller_share_stops_hurrying() {
+        for (var name : List.of("one", "two", "three")) relays.start(name);
+        stage.passes(ofMinutes(1));
+        int before = stage.called("Lanes.renew").size();
+
+        stage.passes(ofMinutes(1));
+
+        assertThat(stage.called("Lanes.renew").size() - before).isBetween(87, 93);
+    }
+
+    @Test
     void each_relay_takes_only_its_share_of_free_lanes() {
         var one = relays.start("one").instance();
         relays.start("two");

@@ -83,9 +83,9 @@ final class Ports implements PortCalls.Mishaps, Wiring {
             }
 
             @Override
-            public void send(long lanes) {
+            public void sendForLanes(long lanes) {
                 note("OutboxSignal.send");
-                sound.send(lanes);
+                sound.sendForLanes(lanes);
             }
 
             @Override

@@ -5,13 +5,17 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.MessageProperties;
 import dev.tidings.RelaySettings;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
+import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.testkit.internal.simulation.RelayStage.Repaired;
 import dev.tidings.testkit.internal.simulation.RelayStage.Sent;
 import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -274,6 +278,33 @@ class RelayTest {
             assertThat(relays.pending()).isZero();
             assertThat(stage.called("OutboxRecords.claim")).hasSize(before + 1);
         }
+    }
+
+    @Test
+    void behind_a_wide_gap_a_message_leaves_with_the_next_search() {
+        var one = relays.start("one").instance();
+        stage.passes(ofSeconds(10));
+        one.transacts(tx -> {
+            var held = Stream.generate(() -> pending("north")).limit(600).toList();
+            stage.store().outbox().outbox().add(tx.connection(), held);
+            one.waits(ofMinutes(1));
+        });
+        stage.passes(ofSeconds(1));
+
+        for (int time = 1; time <= 20; time++) {
+            var bell = new BellPressed("north", time);
+            var before = stage.now();
+            int sent = time;
+            one.transacts(tx -> tx.publish(bell));
+            stage.until(() -> relays.sent().size() == sent);
+            assertThat(stage.now().minus(before)).isLessThan(ofMillis(70));
+            stage.passes(ofMillis(590)); // the searches are 100 ms apart
+        }
+    }
+
+    private static PendingMessage pending(String subject) {
+        var properties = new MessageProperties(null, null, "open", null, null, null, null, null, Map.of());
+        return new PendingMessage(new OutgoingMessage("", Stage.QUEUE, properties, new byte[0]), subject, false);
     }
 
     @Test
