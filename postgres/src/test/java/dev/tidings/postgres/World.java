@@ -49,8 +49,18 @@ final class World implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
         for (var each : open.reversed()) each.close();
-        execute("drop schema " + schema + " cascade");
+        dropSchema();
         pool.close();
+    }
+
+    /** A close does not wait for the upkeep of the inbox, whose last statement can deadlock with the drop. */
+    private void dropSchema() throws SQLException {
+        try {
+            execute("drop schema " + schema + " cascade");
+        } catch (SQLException e) {
+            if (!"40P01".equals(e.getSQLState())) throw e;
+            dropSchema();
+        }
     }
 
     InMemoryBroker broker() {
