@@ -6,11 +6,13 @@ import dev.tidings.EventType;
 import dev.tidings.Tidings;
 import dev.tidings.eventstore.Boundary;
 import dev.tidings.eventstore.Decider;
+import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.eventstore.Tagged;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -67,6 +69,21 @@ class ConsistencyBoundaryTest {
         assertThat(enrol("latin", "ada")).isTrue();
         assertThat(enrol("greek", "ada")).as("a third course").isFalse();
         assertThat(enrol("greek", "zoe")).isTrue();
+    }
+
+    @Test
+    void a_decision_sees_each_event_of_several_pages_once() {
+        var enrolments = Collections.nCopies(600, new Enrolled("history", "ada"));
+        for (var term : List.of("spring", "autumn"))
+            tidings.events().append(StreamId.of("term", term), ExpectedVersion.any(), enrolments);
+        var counting = new Decider<String, Integer, Enrolled>(
+                0, (course, seen) -> List.of(new Enrolled(course, "number " + seen)), (seen, event) -> seen + 1);
+        var boundary = Boundary.of(Enrolled.class, Tag.of("course", "history"));
+
+        List<Enrolled> decided = tidings.callInTransaction(
+                tx -> tidings.events().handle(tx, counting, boundary, StreamId.of("term", "winter"), "history"));
+
+        assertThat(decided).containsExactly(new Enrolled("history", "number 1200"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,28 @@ class ClaimTransactionTest {
 
             assertThat(showsGap.rows()).extracting(OutboxRecord::id).containsExactly(3L);
             assertThat(next.xmin()).isLessThan(showsGap.xmax());
+            late.rollback();
+        }
+    }
+
+    @Test
+    void the_oldest_of_two_writers_keeps_its_gap_open() throws SQLException {
+        var outbox = world.store().outbox();
+        long epoch = requireNonNull(
+                outbox.lanes().take("me", Lane.COUNT, Mover.LEASE).get(0));
+        var searching = List.of(new Position(0, epoch, 1, List.of(), new Sweep(0, 1)));
+        var limit = new Limit(10, 1_000);
+        try (var early = world.dataSource().getConnection();
+                var late = world.dataSource().getConnection()) {
+            write(early);
+            world.execute(DeadRows.insert(1));
+            var showsGap = outbox.records().claim("me", searching, limit);
+            write(late);
+
+            var next = outbox.records().claim("me", searching, limit);
+
+            assertThat(next.xmin()).isLessThan(showsGap.xmax());
+            early.rollback();
             late.rollback();
         }
     }

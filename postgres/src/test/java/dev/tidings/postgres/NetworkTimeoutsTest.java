@@ -1,9 +1,11 @@
 package dev.tidings.postgres;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.spi.store.InboxKey;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -74,6 +76,29 @@ class NetworkTimeoutsTest {
         store.transactions().call(tx -> tx.get().getAutoCommit());
 
         assertThat(atCommit).containsExactly(20_000, 600_000);
+    }
+
+    /** The pool's own timeout stays in force only if that of Tidings is the longest one. */
+    @Test
+    void held_writes_do_not_shorten_a_commit_that_is_not_safe_to_repeat() throws Exception {
+        connection.setNetworkTimeout(Runnable::run, 300_000);
+        var atCommit = new ArrayList<Integer>();
+        session.answer("commit", () -> {
+            atCommit.add(connection.getNetworkTimeout());
+            connection.commit();
+            return null;
+        });
+        var lent = LentConnection.around(session.pool().getConnection(), timeouts);
+        lent.setAutoCommit(false);
+        LastWrites.held(lent, () -> {
+            requireNonNull(HeldWrites.of(lent)).add("select 1", (statement, before) -> before, () -> "any");
+            session.answer("isWrapperFor", () -> false); // without the driver's connection, the socket has the timeout
+            return true;
+        });
+
+        lent.commit();
+
+        assertThat(atCommit).containsExactly(300_000);
     }
 
     @Test

@@ -63,6 +63,20 @@ class OutboxLooksTest {
     }
 
     @Test
+    void a_look_changes_nothing_but_the_steps() throws SQLException {
+        world.execute("""
+            update {schema}.saga set progress = progress ||
+                '{"cancelled": true, "reason": "too dear", "stuck_reason": "no van", "deadline": "2100-01-01T00:00:00Z"}'""");
+        var rest = "select distinct (progress - 'steps')::text from {schema}.saga";
+        var before = world.texts(rest);
+
+        orders();
+
+        await().until(() -> world.count(LOOKED) == SAGAS);
+        assertThat(world.texts(rest)).isEqualTo(before);
+    }
+
+    @Test
     void a_saga_that_cannot_be_stored_holds_up_no_other() throws SQLException {
         world.execute("alter table {schema}.written add check (key <> 'o7')");
 

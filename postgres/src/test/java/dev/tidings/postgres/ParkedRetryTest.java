@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries of a parked stream that meet a further failure. */
 class ParkedRetryTest {
@@ -66,6 +68,19 @@ class ParkedRetryTest {
         assertThat(parked)
                 .containsExactly(new ParkedStream(PIANO, 4, "java.lang.IllegalStateException: no stairs", false));
         assertThat(world.texts(EFFECTS)).containsExactly("1", "2", "3");
+    }
+
+    /** The failure ends a batch before its event. The last event is at the projection's position. */
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void a_retry_in_small_batches_reaches_the_last_event(int failsOnceAt) {
+        var hasFailed = new AtomicBoolean();
+        var parked = retryWith((event, tx) -> {
+            if (event.version() == failsOnceAt && !hasFailed.getAndSet(true)) throw new IllegalStateException("wet");
+        });
+
+        assertThat(parked).isEmpty();
+        assertThat(world.texts(EFFECTS)).containsExactly("1", "2", "3", "4", "5");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,6 +56,29 @@ class AcksTest {
 
         await().until(() -> frames.contains("ack 3 many"));
         assertThat(frames).endsWith("ack 3 many").contains("nack 2");
+    }
+
+    @Test
+    void a_joint_ack_never_includes_a_message_whose_requeue_waits_for_a_write() {
+        var acks = new Acks(channel(), 8, clockThatNeverRings(), () -> {});
+        var tags = delivered(acks, 5);
+        var requeue = new FutureTask<>(() -> {
+            acks.requeue(tags.get(2));
+            return true;
+        });
+        whileAcking = () -> {
+            whileAcking = () -> {};
+            var handler = Thread.ofPlatform().start(requeue);
+            await().until(() -> handler.getState() == Thread.State.WAITING);
+            acks.ack(tags.get(3)); // this thread may write, so they leave before the requeue
+            acks.ack(tags.get(4));
+        };
+
+        acks.ack(tags.get(0));
+        acks.ack(tags.get(1));
+
+        await().until(requeue::isDone);
+        assertThat(frames).containsExactlyInAnyOrder("ack 2 many", "ack 4", "ack 5", "nack 3");
     }
 
     /** The client drops a delivery if it runs out of memory before it calls the consumer. */

@@ -50,6 +50,16 @@ class SagaMachineTest {
     }
 
     @Test
+    void a_step_that_a_person_sent_again_is_undone_even_if_refused_later() throws Exception {
+        var trip = new Course(Trip.oneAfterTheOther(2));
+        trip.decide(new SagaEvent.SentAgain());
+
+        trip.reply("train", new No());
+
+        assertThat(trip.sent()).containsExactly(new BookTrain("t"), new BookTrain("t"), new CancelTrain("t"));
+    }
+
+    @Test
     void steps_under_a_false_condition_are_skipped() throws Exception {
         var trip = new Course(Trip.train(Trip.begun().when(state -> false, then -> Trip.hotel(then, 1)), 1));
 

@@ -151,6 +151,22 @@ class JobsTest {
     }
 
     @Test
+    void the_successes_of_an_earlier_run_do_not_hide_the_failures_of_a_continued_job() throws SQLException {
+        own.dead(1_000);
+        started(Verb.REPLAY, ReplayPace.DEFAULT.perSecond(1_000));
+        while (step().progress().changed() < 500) succeed();
+        own.execute("update {schema}.operator_job set state = 'STOPPED', stop = 'NO_OUTCOME'");
+        succeed();
+        jobs().proceed(id, "grace", "");
+
+        step();
+        fail();
+
+        assertThat(step().state()).isEqualTo(State.STOPPED);
+        assertThat(cause()).isEqualTo(Cause.FAILED_AGAIN);
+    }
+
+    @Test
     void a_replay_stays_near_its_handlers_so_that_late_failures_stop_it() throws SQLException {
         own.dead(1_000);
         started(Verb.REPLAY, ReplayPace.DEFAULT.perSecond(50));

@@ -65,6 +65,15 @@ class AnswerCommandTest {
     }
 
     @Test
+    void a_repeated_compensation_of_a_later_round_is_only_answered_again() throws Exception {
+        comes(1, at(false, 0));
+        comes(2, at(true, 1));
+        comes(3, at(true, 1));
+
+        assertThat(handled).containsExactly(1, 2);
+    }
+
+    @Test
     void a_command_after_its_compensation_is_ignored() throws Exception {
         comes(1, at(true, 0));
         comes(2, at(true, 0));

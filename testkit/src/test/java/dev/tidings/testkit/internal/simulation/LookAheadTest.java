@@ -6,11 +6,13 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Backoff;
+import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,31 @@ class LookAheadTest {
         stage.until(() -> stage.broker().waiting(Stage.QUEUE) + stage.broker().unsettled(Stage.QUEUE) == 0);
 
         assertThat(stage.begun()).map(Stage.Begun::bell).containsOnlyOnce(original);
+    }
+
+    @Test
+    void a_fresh_timestamp_does_not_make_a_forgotten_message_new() {
+        var stage = new Stage();
+        var first = handling(stage, 2, ofMillis(1));
+        stage.passes(ofSeconds(1)); // sets the inbox's horizon
+        first.kill();
+        var old = Message.builder("old", URI.create("urn:archive"), "bell.pressed", new BellPressed("door", 0))
+                .time(stage.time().minus(Duration.ofDays(100)))
+                .correlationId("any")
+                .build();
+        for (int time = 1; time <= 3; time++) stage.publish(new BellPressed("door", time));
+        var archive = stage.broker().connect();
+        archive.start();
+        var properties =
+                new MessageProperties(null, null, "old", null, null, null, "urn:archive", stage.time(), Map.of());
+        archive.publish(new OutgoingMessage(
+                "", Stage.QUEUE, properties, stage.format().encode(old).body()));
+
+        handling(stage, 2, ofMillis(1));
+
+        stage.until(() -> stage.broker().waiting(Stage.QUEUE) + stage.broker().unsettled(Stage.QUEUE) == 0);
+        assertThat(stage.begun()).map(Stage.Begun::bell).doesNotContain(old.data());
+        assertThat(stage.deadLetters()).hasSize(1);
     }
 
     @Test

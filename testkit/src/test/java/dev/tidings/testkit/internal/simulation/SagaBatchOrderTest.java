@@ -52,6 +52,24 @@ class SagaBatchOrderTest {
         assertThat(ends).containsEntry("punctual", "completed");
     }
 
+    /** A batch leaves redelivered replies over without reading them. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void a_timeout_does_not_overtake_a_redelivered_reply(long seed) {
+        var stage = new Stage(seed);
+        visits = stage.start("one", this::doors, builder -> builder.saga(visit(false)));
+        stage.passes(ofSeconds(1));
+        for (int i = 0; i < THREADS; i++) stage.publish(new BellPressed("slow" + i, 0));
+        stage.publish(new BellPressed("punctual", 0));
+        stage.passes(ofMillis(6_500));
+
+        visits.kill();
+        visits.start();
+
+        stage.until(() -> ends.containsKey("punctual"));
+        assertThat(ends).containsEntry("punctual", "completed");
+    }
+
     @Test
     void a_batch_begins_its_sagas_in_the_order_of_their_keys() {
         var stage = new Stage();
