@@ -14,6 +14,7 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Transactions;
+import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.store.Store;
 import java.io.File;
 import java.io.IOException;
@@ -25,9 +26,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -41,7 +44,6 @@ public final class SlowOrders {
 
     private static final int PLACED_AT_ONCE = 100;
 
-    private static final Pattern HANDLERS = Pattern.compile("(stock|payment|delivery)-[0-9]+");
     private static final Pattern TIMERS = Pattern.compile("tidings-sagas");
 
     private final Place place;
@@ -148,10 +150,15 @@ public final class SlowOrders {
                 .store(store);
     }
 
-    /** Each waits before its transaction, because its handler would hold a connection meanwhile. */
+    /** Each waits in its span, before its transaction. Later it would hold a connection, or a place in the line for one. */
     private Tidings participants(Store store) {
-        var slow = before(store.transactions(), HANDLERS, () -> Thread.sleep(step));
-        var application = application("participants", store).transactions(slow);
+        var application = application("participants", store).tracing(new MessageTracing() {
+            @Override
+            public <R extends @Nullable Object> R handle(HandledMessages messages, Callable<R> work) throws Exception {
+                Thread.sleep(step);
+                return work.call();
+            }
+        });
         for (var participant : OrderSaga.participants(new Accounts()))
             application.subscribe(participant.concurrency(orders));
         return application.build();
@@ -190,12 +197,8 @@ public final class SlowOrders {
                 .completedBy(Completed.class, s -> new Completed(s.orderId(), s.charge()));
     }
 
-    private interface Action {
-        void run() throws InterruptedException;
-    }
-
     /** Runs an action before each transaction of some threads. A proxy forwards the methods of each release. */
-    private static Transactions before(Transactions transactions, Pattern threads, Action action) {
+    private static Transactions before(Transactions transactions, Pattern threads, Runnable action) {
         return (Transactions) Proxy.newProxyInstance(
                 Transactions.class.getClassLoader(), new Class<?>[] {Transactions.class}, (self, method, arguments) -> {
                     var thread = Thread.currentThread().getName();
