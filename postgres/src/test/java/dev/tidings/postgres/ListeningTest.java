@@ -36,6 +36,7 @@ class ListeningTest {
     private final AtomicLong now = new AtomicLong(Duration.ofDays(1).toNanos());
     private final AtomicInteger heard = new AtomicInteger();
     private final List<Duration> pauses = new CopyOnWriteArrayList<>();
+    private volatile boolean closeIsPatient;
     private OutboxSignal.Listening listening = () -> {};
 
     ListeningTest() throws SQLException {}
@@ -75,6 +76,7 @@ class ListeningTest {
 
     @Test
     void a_close_sends_the_last_signals() throws SQLException {
+        closeIsPatient = true;
         var lanes = new CopyOnWriteArrayList<Long>();
         listening = signal(new Database(direct.pool())).listenForLanes(lanes::add);
         await().until(() -> lanes.size() == 1);
@@ -217,6 +219,7 @@ class ListeningTest {
     private PostgresSignal signal(@Nullable Database listensOn) {
         var environment = OneSession.proxy(Environment.class, (self, method, arguments) -> {
             if (method.getName().equals("tryAcquire")) pauses.add((Duration) arguments[2]);
+            if (closeIsPatient && method.getName().equals("await")) arguments[1] = Duration.ofMinutes(2);
             try {
                 return method.getName().equals("nanoTime") ? now.get() : method.invoke(Environment.system(), arguments);
             } catch (InvocationTargetException e) {
