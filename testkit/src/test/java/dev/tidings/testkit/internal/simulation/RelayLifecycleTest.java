@@ -42,6 +42,7 @@ class RelayLifecycleTest {
     private final InMemoryStore store = InMemoryStore.create();
     private final AtomicBoolean listening = new AtomicBoolean();
     private final AtomicInteger everListened = new AtomicInteger();
+    private final AtomicInteger signalsWhileListening = new AtomicInteger();
     private final Relay relay = relay(broker, RelaySettings.DEFAULT);
 
     @BeforeEach
@@ -105,6 +106,17 @@ class RelayLifecycleTest {
         leaving.close(SOON);
 
         assertThat(store.outbox().lanes().take("two", Lane.COUNT, SOON)).hasSize(Lane.COUNT);
+    }
+
+    /** A store sends signals only until its listening is closed. */
+    @Test
+    void a_relay_signals_that_it_leaves_before_it_stops_listening() {
+        relay.start();
+        await().until(() -> relay.lanes() == Lane.COUNT);
+
+        relay.close(LONG);
+
+        assertThat(signalsWhileListening).hasValue(1);
     }
 
     @Test
@@ -208,7 +220,9 @@ class RelayLifecycleTest {
     private final class Counting implements OutboxSignal {
 
         @Override
-        public void send() {}
+        public void send() {
+            if (listening.get()) signalsWhileListening.incrementAndGet();
+        }
 
         @Override
         public Listening listen(Runnable heard) {
