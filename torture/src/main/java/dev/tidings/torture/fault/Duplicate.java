@@ -4,7 +4,7 @@ import dev.tidings.torture.world.World;
 import java.util.random.RandomGenerator;
 
 /**
- * Duplicates the waiting messages of a queue by publishing them again, because a proxy cannot repeat an AMQP delivery.
+ * Duplicates messages of a queue by publishing them again, because a proxy cannot repeat an AMQP delivery.
  */
 record Duplicate() implements Fault {
 

@@ -5,6 +5,7 @@ import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -24,17 +25,24 @@ record SwallowedAnswer(DroppableAnswer prey) implements Fault {
 
     @Override
     public ActiveFault strike(World world, RandomGenerator random) throws InterruptedException {
-        var line = line(world, random);
-        boolean caught = line.swallow(prey).await(LONGEST_HUNT.toMillis(), TimeUnit.MILLISECONDS);
-        line.spare();
-        return ActiveFault.passing(line.name() + (caught ? "" : " (there was none)"));
+        return strike(lines(world, random));
     }
 
-    private FaultProxy line(World world, RandomGenerator random) {
+    /** Tries one line after another, because a process that stands by gets no such answers. */
+    ActiveFault strike(List<FaultProxy> lines) throws InterruptedException {
+        for (var line : lines) {
+            boolean caught = line.swallow(prey).await(LONGEST_HUNT.toMillis(), TimeUnit.MILLISECONDS);
+            line.spare();
+            if (caught) return ActiveFault.passing(line.name());
+        }
+        return ActiveFault.passing(lines.getLast().name() + " (there was none)");
+    }
+
+    private List<FaultProxy> lines(World world, RandomGenerator random) {
         return switch (prey) {
-            case CONFIRM -> Lines.of(world.workers(), Protocol.AMQP, random);
-            case ACK_OF_CONSUMER -> Lines.of(world.consumers(), Protocol.AMQP, random);
-            case COMMIT_ANSWER -> Lines.of(world.workers(), Protocol.POSTGRES, random);
+            case CONFIRM -> Lines.inTurn(world.workers(), Protocol.AMQP, random);
+            case ACK_OF_CONSUMER -> Lines.inTurn(world.consumers(), Protocol.AMQP, random);
+            case COMMIT_ANSWER -> Lines.inTurn(world.workers(), Protocol.POSTGRES, random);
         };
     }
 }

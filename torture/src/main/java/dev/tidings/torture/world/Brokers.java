@@ -1,13 +1,13 @@
 package dev.tidings.torture.world;
 
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.testkit.rabbit.RabbitCluster;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,32 +90,29 @@ public final class Brokers implements AutoCloseable {
         return depths;
     }
 
-    /** Publishes copies of the waiting messages to the end of the queue, and returns their number. */
-    public int duplicate(BoundQueue queue, int most) throws IOException, TimeoutException {
-        var copied = new ArrayList<Long>();
-        perform(channel -> {
-            for (int i = 0; i < most; i++) {
-                var got = channel.basicGet(queue.queue(), false);
-                if (got == null) return;
-                channel.basicPublish("", queue.queue(), got.getProps(), got.getBody());
-                copied.add(got.getEnvelope().getDeliveryTag());
-            }
-        });
-        return copied.size();
+    /** Publishes copies of the next messages to the end of the queue, and returns their number. */
+    public int duplicate(BoundQueue queue, int most) throws IOException, TimeoutException, InterruptedException {
+        try (var connection = connect()) {
+            return Copies.publish(connection.createChannel(), queue.queue(), most);
+        }
     }
 
     private interface Step {
         void on(Channel channel) throws IOException;
     }
 
-    private void perform(Step step) throws IOException, TimeoutException {
+    private Connection connect() throws IOException, TimeoutException {
         var factory = new ConnectionFactory();
         factory.setAutomaticRecoveryEnabled(false);
         factory.setHandshakeTimeout(5_000);
         factory.setChannelRpcTimeout(10_000);
         factory.setHost("127.0.0.1");
         factory.setPort(nodes().getFirst().port());
-        try (var connection = factory.newConnection("torture");
+        return factory.newConnection("torture");
+    }
+
+    private void perform(Step step) throws IOException, TimeoutException {
+        try (var connection = connect();
                 var channel = connection.createChannel()) {
             step.on(channel);
         } catch (ShutdownSignalException e) {
