@@ -28,8 +28,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostgresOutboxRecords implements OutboxRecords {
 
-    private static final String CLAIM =
-            "select *, {server} as server from {schema}.outbox_claim_new(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String CLAIM = """
+        select *, {server} as server, {leased} as leased
+          from {schema}.outbox_claim_new(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+
+    /**
+     * Tells whether some leases have lasted for the whole claim: the statement's snapshot is older than that of the
+     * function, and the clock is read after it. The function shows no rows of a lane without a lease, as if they were gone.
+     */
+    private static final String LEASED = """
+        clock_timestamp() < (
+            select min(coalesce((select l.expires_at from {schema}.outbox_lane l
+                                  where l.lane between p.lane and p.lane and l.owner = ? and l.epoch = p.epoch
+                                  order by l.lane desc limit 1), '-infinity'))
+              from unnest(?::smallint[], ?::bigint[]) p(lane, epoch))""";
 
     private static final String REMOVE =
             "select {schema}.outbox_remove(?, ?, ?, ?) where {server} = coalesce(?, {server})";
@@ -57,7 +69,8 @@ final class PostgresOutboxRecords implements OutboxRecords {
 
     private final Database database;
     private final Sequences sequences;
-    private final String claim;
+    private final String claimNew;
+    private final String claimBelow;
     private final String remove;
     private final String hold;
     private final String freeStranded;
@@ -70,7 +83,8 @@ final class PostgresOutboxRecords implements OutboxRecords {
     PostgresOutboxRecords(Database database, Schema schema, Sequences sequences) {
         this.database = database;
         this.sequences = sequences;
-        this.claim = schema.in(KnownServers.in(CLAIM));
+        this.claimNew = schema.in(KnownServers.in(CLAIM.replace("{leased}", "true")));
+        this.claimBelow = schema.in(KnownServers.in(CLAIM.replace("{leased}", LEASED)));
         this.remove = schema.in(KnownServers.in(REMOVE));
         this.hold = schema.in(KnownServers.in(HOLD));
         this.freeStranded = schema.in(FREE_STRANDED);
@@ -82,10 +96,16 @@ final class PostgresOutboxRecords implements OutboxRecords {
 
     @Override
     public Claim claim(String owner, List<Position> positions, Limit limit) throws SQLException {
+        var below = positions.stream().filter(Position::looksBelow).toList();
         var claimed = database.call(connection -> {
             long oldestWriter = writers.oldestBefore(connection, positions);
-            try (var statement = connection.prepareStatement(claim)) {
+            try (var statement = connection.prepareStatement(below.isEmpty() ? claimNew : claimBelow)) {
                 int i = 0;
+                if (!below.isEmpty()) {
+                    statement.setString(++i, owner);
+                    statement.setObject(++i, lanes(below, Position::lane));
+                    statement.setObject(++i, longs(below, Position::epoch));
+                }
                 statement.setString(++i, owner);
                 statement.setObject(++i, lanes(positions, Position::lane));
                 statement.setObject(++i, longs(positions, Position::epoch));
@@ -152,6 +172,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
         long swept = 0;
         long wanted = 0;
         long came = 0;
+        boolean leased = false;
         var records = new ArrayList<OutboxRecord>();
         try (var rows = statement.executeQuery()) {
             while (rows.next()) {
@@ -159,6 +180,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
                 xmin = rows.getLong("xmin");
                 xmax = rows.getLong("xmax");
                 swept = rows.getLong("swept");
+                leased = rows.getBoolean("leased");
                 if (rows.getObject("id") == null) break; // only the snapshot
                 wanted = rows.getLong("wanted");
                 if (rows.getInt("part") == 1) came++;
@@ -167,7 +189,8 @@ final class PostgresOutboxRecords implements OutboxRecords {
         }
         writers.saw(xmin, xmax);
         xmin = Math.max(xmin, Math.min(oldestWriter, xmax));
-        return new Answer<>(server, new Claim(xmin, xmax, came == wanted && swept < limit.rows(), records));
+        boolean complete = leased && came == wanted && swept < limit.rows();
+        return new Answer<>(server, new Claim(xmin, xmax, complete, records));
     }
 
     private static OutboxRecord record(ResultSet row) throws SQLException {

@@ -7,9 +7,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.OutboxParts;
+import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.OutboxRecords.Floor;
+import dev.tidings.spi.store.OutboxRecords.Position;
+import dev.tidings.spi.store.Store;
+import dev.tidings.testkit.ForwardingStore;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,6 +163,51 @@ class FloorsTest {
         }
 
         assertThat(floorOfNextOwner()).isLessThanOrEqualTo(FLOOR);
+    }
+
+    @Test
+    void a_floor_stays_below_a_row_that_appears_after_the_end_of_the_lease() throws Exception {
+        world.execute("select setval('" + SEQUENCE + "', 1000)");
+        try (var late = world.dataSource().getConnection();
+                var statement = late.createStatement()) {
+            late.setAutoCommit(false);
+            statement.execute(DeadRows.insert(1).replace("{schema}", world.schema()));
+            var searches = new AtomicInteger();
+            try (var mover = new Mover(world.store(), builder -> builder.store(counting(searches)))) {
+                mover.publish(1, 50);
+                await().until(() -> world.outboxDepth() == 0);
+                world.execute("update {schema}.outbox_lane set expires_at = now()");
+                late.commit();
+                int before = searches.get();
+                await().until(() -> searches.get() > before);
+            }
+        }
+
+        assertThat(floorOfNextOwner()).isLessThanOrEqualTo(1_000);
+    }
+
+    /** Returns a store that counts the claims that search a gap, when they begin. */
+    private Store counting(AtomicInteger searches) {
+        InvocationHandler counter = (proxy, method, arguments) -> {
+            if (method.getName().equals("claim")
+                    && ((List<?>) arguments[1])
+                            .stream().map(Position.class::cast).anyMatch(FloorsTest::isSearch))
+                searches.incrementAndGet();
+            return method.invoke(outbox.records(), arguments);
+        };
+        var records = (OutboxRecords)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {OutboxRecords.class}, counter);
+        return new ForwardingStore(world.store()) {
+            @Override
+            public OutboxParts outbox() {
+                return new OutboxParts(outbox.outbox(), outbox.schedule(), outbox.lanes(), records, outbox.signal());
+            }
+        };
+    }
+
+    /** The relay's check of a cursor has a range too, but asks for no new rows. */
+    private static boolean isSearch(Position position) {
+        return position.sweep().to() > 0 && position.after() < Long.MAX_VALUE;
     }
 
     private Mover mover() {

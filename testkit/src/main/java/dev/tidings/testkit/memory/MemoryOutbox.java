@@ -87,7 +87,8 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView {
     public Claim claim(String owner, List<Position> positions, Limit limit) {
         database.lock();
         try {
-            if (rows.isEmpty()) return new Claim(database.oldestUnderWay(), database.nextId(), true, List.of());
+            if (rows.isEmpty())
+                return new Claim(database.oldestUnderWay(), database.nextId(), isLeased(owner, positions), List.of());
             var now = database.now();
             var filled = new HashSet<Integer>();
             for (var key : rows.keySet()) filled.add(key.lane());
@@ -107,7 +108,7 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView {
 
             var rows = upTo(dueLimit, due);
             rows.addAll(upTo(limit.bytes() - forDue, candidates));
-            boolean complete = rows.containsAll(wanted) && swept.size() < limit.rows();
+            boolean complete = rows.containsAll(wanted) && swept.size() < limit.rows() && isLeased(owner, positions);
             return new Claim(
                     database.oldestUnderWay(),
                     database.nextId(),
@@ -116,6 +117,12 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView {
         } finally {
             database.unlock();
         }
+    }
+
+    /** Returns whether the owner still holds the lanes of which it requests rows. */
+    private boolean isLeased(String owner, List<Position> positions) {
+        return positions.stream()
+                .allMatch(each -> !each.looksBelow() || lanes.isHeld(each.lane(), owner, each.epoch()));
     }
 
     private interface Wanted {

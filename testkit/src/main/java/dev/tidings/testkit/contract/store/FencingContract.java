@@ -8,6 +8,7 @@ import static dev.tidings.testkit.contract.store.StoreSteps.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.spi.store.OutboxRecord;
+import dev.tidings.spi.store.OutboxRecords.Sweep;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,36 @@ interface FencingContract {
         assertThat(relay.hasAllLanes()).isTrue();
 
         eventually().until(() -> relay.all().isEmpty());
+    }
+
+    /** The relay would take the rows for gone, and pass its position on to the next owner. */
+    @Test
+    default void a_claim_for_rows_of_an_expired_lane_is_incomplete() throws Exception {
+        publish(fixture(), "ada", "one");
+        var relay = Claimant.of(fixture(), "sleeper", SHORT);
+        eventually().until(() -> relay.all().isEmpty());
+
+        assertThat(relay.claim(relay.position("ada", 1, 1L)).complete())
+                .as("by id")
+                .isFalse();
+        assertThat(relay.claim(relay.position("ada", 1, new Sweep(0, 1))).complete())
+                .as("by range")
+                .isFalse();
+    }
+
+    @Test
+    default void a_claim_for_rows_of_a_lost_lane_is_incomplete() throws Exception {
+        var other = StoreSteps.subjectOfAnotherLane("ada");
+        publish(fixture(), "ada", "lost");
+        publish(fixture(), other, "held");
+        var former = Claimant.of(fixture(), "same", LONG);
+        former.release("ada");
+        Claimant.of(fixture(), "same", LONG);
+
+        var claim = former.claim(former.position("ada", 1, 1L), former.position(other, 1, 1L));
+
+        assertThat(texts(claim.rows())).containsExactly("held");
+        assertThat(claim.complete()).isFalse();
     }
 
     @Test

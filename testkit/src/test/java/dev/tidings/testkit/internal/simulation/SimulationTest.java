@@ -30,6 +30,13 @@ class SimulationTest {
         assertThat(new DeliverySchedule(seed).run().violation()).isEmpty();
     }
 
+    /** Rare schedules: a relay pauses past its lease just before it asks for a row again, and then stores its floors. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_001_632_021, 1_002_703_491, 1_103_230_697})
+    void a_relay_that_has_overslept_hides_no_row_from_the_next_owner(long seed) {
+        assertThat(new DeliverySchedule(seed).run().violation()).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("faults")
