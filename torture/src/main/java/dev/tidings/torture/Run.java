@@ -34,6 +34,10 @@ public final class Run {
     /** Counting the effects takes CPU time from the processes. */
     private static final int LOOKS_PER_COUNT = 6;
 
+    /** Large tables take long to count, so the pauses between two counts grow with them. */
+    private static final int PAUSES_PER_COUNT = 10;
+
+    private static final int LONGEST_LOOK_MILLIS = 4_000;
     private static final int MOST_PATIENCES = 8;
 
     /** Tolerated share of repeated messages in a run without faults. A machine that pauses can cause a few. */
@@ -128,7 +132,9 @@ public final class Run {
         long moved = began;
         while (true) {
             world.startWhatDied();
+            long asked = System.nanoTime();
             var pulse = pulse();
+            long countMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
             if (!pulse.equals(before)) moved = System.nanoTime();
             boolean quiet = pulse.equals(before);
             before = pulse;
@@ -144,7 +150,8 @@ public final class Run {
             if (System.nanoTime() - moved > plan.patience().toNanos() || System.nanoTime() - began > longest)
                 return accounts.evidence(world.brokers().depths());
             show(ledger, striker, "settling");
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS); // poll interval
+            TimeUnit.MILLISECONDS.sleep(
+                    Math.clamp(PAUSES_PER_COUNT * countMillis, LOOK_MILLIS, LONGEST_LOOK_MILLIS)); // poll interval
         }
     }
 
@@ -170,6 +177,7 @@ public final class Run {
     }
 
     private void show(Ledger ledger, FaultInjector striker, String phase) {
+        if (!progress.isDue()) return;
         progress.show(new Progress.State(
                 phase,
                 plan.load().messages(),

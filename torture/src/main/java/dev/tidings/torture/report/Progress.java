@@ -54,8 +54,13 @@ public final class Progress {
         out.printf("%6.1f s  %s%n", seconds(began), line);
     }
 
+    /** Returns whether {@link #show} would print now. Counting for it takes CPU time from the processes. */
+    public synchronized boolean isDue() {
+        return terminal || System.nanoTime() - last >= PLAIN_EVERY_NANOS;
+    }
+
     public synchronized void show(State state) {
-        if (!terminal && System.nanoTime() - last < PLAIN_EVERY_NANOS) return;
+        if (!isDue()) return;
         double rate = Math.max(0, state.effects() - effects) / Math.max(0.001, seconds(last));
         last = System.nanoTime();
         effects = state.effects();

@@ -208,6 +208,7 @@ final class OrderRun implements AutoCloseable {
     }
 
     private void show(String phase, Customers customers, FaultInjector striker) {
+        if (!progress.isDue()) return;
         long ended = 0;
         try {
             for (var status : tables.statuses().entrySet())
