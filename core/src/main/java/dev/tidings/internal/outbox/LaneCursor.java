@@ -22,14 +22,14 @@ import java.util.TreeSet;
  * has an {@code xmin} of at least that {@code xmax} and does not show the row. It keeps a wide gap as a range and
  * searches it from time to time.
  *
- * <p>New rows are read only together with all rows that may still appear below them. Otherwise a later message of a
- * subject could overtake an earlier one.
+ * <p>A row leaves only if its claim has covered all rows that may still appear below it. Otherwise a later message of a
+ * subject could overtake an earlier one. No id is both listed and in the range.
  *
  * <p>All this holds only while ids grow. {@link CursorCheck} finds rows that the cursor has passed all the same.
  */
 final class LaneCursor {
 
-    /** The most ids in one query. A wider gap becomes a range. */
+    /** The most missing ids that are listed. More become a range. */
     private static final int MOST_LISTED = 500;
 
     /** Asks for no new rows, because no id is higher. */
@@ -65,16 +65,17 @@ final class LaneCursor {
     OutboxRecords.Position position(long now) {
         if (!expectsMore())
             return new OutboxRecords.Position(lane, epoch, highest, List.of(), OutboxRecords.Sweep.NONE);
-        var ids = new ArrayList<Long>(again);
+        var ids = new TreeSet<>(again);
         ids.addAll(missing.keySet());
-        boolean allListed = ids.size() <= MOST_LISTED;
-        if (!allListed) ids.subList(MOST_LISTED, ids.size()).clear();
-        boolean open = range.to() > 0;
-        boolean sweeps = open && (lastSweep == 0 || now - lastSweep >= sweepEvery);
-        if (sweeps) lastSweep = now | 1;
-        boolean coversAllBelow = allListed && (!open || sweeps);
-        return new OutboxRecords.Position(
-                lane, epoch, coversAllBelow ? highest : NOTHING_NEW, ids, sweeps ? range : OutboxRecords.Sweep.NONE);
+        if (range.to() > 0) {
+            if (lastSweep != 0 && now - lastSweep < sweepEvery) {
+                var below = List.copyOf(ids.headSet(range.after(), true));
+                return new OutboxRecords.Position(lane, epoch, NOTHING_NEW, below, OutboxRecords.Sweep.NONE);
+            }
+            lastSweep = now | 1;
+        }
+        long after = again.size() > MOST_LISTED ? NOTHING_NEW : highest;
+        return new OutboxRecords.Position(lane, epoch, after, List.copyOf(ids), range);
     }
 
     /** Returns how many nanoseconds new rows must still wait for a search of the range. The maximum if they need not. */
@@ -92,10 +93,22 @@ final class LaneCursor {
      * Updates the position from an answer.
      *
      * @param ids the rows of this lane in the answer, in any order
+     * @return those that must not leave yet, because the answer may lack lower rows; they come again
      */
-    void seen(OutboxRecords.Position asked, Collection<Long> ids, OutboxRecords.Claim claim) {
-        if (ids.isEmpty() && !asked.looksBelow()) return; // the usual case for most lanes
+    List<Long> seen(OutboxRecords.Position asked, Collection<Long> ids, OutboxRecords.Claim claim) {
+        if (ids.isEmpty() && !asked.looksBelow()) return List.of(); // the usual case for most lanes
+        long searchedTo = asked.sweep().to();
+        List<Long> early = claim.complete() || searchedTo == 0
+                ? List.of()
+                : ids.stream().filter(id -> id > searchedTo).toList();
+        if (!early.isEmpty()) widen(range.after(), highest, claim.xmax()); // one search returns them in order
         var came = new HashSet<>(ids);
+        early.forEach(came::remove);
+        advance(asked, came, claim);
+        return early;
+    }
+
+    private void advance(OutboxRecords.Position asked, Collection<Long> came, OutboxRecords.Claim claim) {
         for (var id : came) {
             missing.remove(id);
             again.remove(id);
@@ -132,8 +145,11 @@ final class LaneCursor {
 
     /** Returns whether the cursor will never ask for this row. */
     boolean hasPassed(long id) {
-        boolean isInRange = id > range.after() && id <= range.to();
-        return id <= highest && !isInRange && !missing.containsKey(id) && !again.contains(id);
+        return id <= highest && !isInRange(id) && !missing.containsKey(id) && !again.contains(id);
+    }
+
+    private boolean isInRange(long id) {
+        return id > range.after() && id <= range.to();
     }
 
     /** Continues at the lowest id. */
@@ -146,7 +162,7 @@ final class LaneCursor {
 
     /** Asks again for a claimed row that was not published, before all rows after it. */
     void again(long id) {
-        again.add(id);
+        if (!isInRange(id)) again.add(id);
     }
 
     private void forgetWhatNeverCame(OutboxRecords.Position asked, long xmin) {
@@ -171,7 +187,6 @@ final class LaneCursor {
             long latest =
                     missing.values().stream().mapToLong(Long::longValue).max().orElse(xmax);
             widen(missing.firstKey() - 1, missing.lastKey(), latest);
-            missing.clear();
         }
     }
 
@@ -179,6 +194,8 @@ final class LaneCursor {
         range = range.to() == 0
                 ? new OutboxRecords.Sweep(after, to)
                 : new OutboxRecords.Sweep(Math.min(range.after(), after), Math.max(range.to(), to));
+        missing.keySet().removeIf(this::isInRange);
+        again.removeIf(this::isInRange);
         rangeXmax = Math.max(rangeXmax, xmax);
         lastSweep = 0;
         sweepEvery = SWEEP_SOON_NANOS;

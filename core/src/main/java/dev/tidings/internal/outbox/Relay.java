@@ -12,6 +12,7 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
+import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.OutboxSignal;
 import dev.tidings.spi.store.OutboxView;
@@ -21,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -273,8 +275,8 @@ public final class Relay {
         var limit = new OutboxRecords.Limit(settings.batch(), settings.batchBytes());
         var claim = records.claim(owner, positions, limit);
         try {
-            noteSeen(positions, claim);
-            boolean published = !claim.rows().isEmpty() && claimed.publish(claim.rows());
+            var rows = noteSeen(positions, claim);
+            boolean published = !rows.isEmpty() && claimed.publish(rows);
             if (!expectsMore()) unread.finished(claim);
             return published;
         } catch (Error e) { // the cursors may be wrong: the next owner of the lanes reads all rows again
@@ -318,11 +320,17 @@ public final class Relay {
         return positions;
     }
 
-    private void noteSeen(List<OutboxRecords.Position> positions, OutboxRecords.Claim claim) {
+    /** Returns the rows that may leave now. */
+    private List<OutboxRecord> noteSeen(List<OutboxRecords.Position> positions, OutboxRecords.Claim claim) {
         var byLane = LaneCursor.idsByLane(claim.rows());
+        var early = new HashSet<OutboxRecord.Key>();
         for (var asked : positions) {
             var cursor = leases.cursor(asked.lane(), asked.epoch());
-            if (cursor != null) cursor.seen(asked, byLane.getOrDefault(asked.lane(), List.of()), claim);
+            if (cursor == null) continue;
+            for (long id : cursor.seen(asked, byLane.getOrDefault(asked.lane(), List.of()), claim))
+                early.add(new OutboxRecord.Key(asked.lane(), id));
         }
+        if (early.isEmpty()) return claim.rows();
+        return claim.rows().stream().filter(row -> !early.contains(row.key())).toList();
     }
 }

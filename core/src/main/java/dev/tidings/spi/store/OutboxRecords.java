@@ -111,7 +111,7 @@ public interface OutboxRecords {
      * @param xmin every transaction below it has ended, or had drawn no id of a row when the claim began
      * @param xmax no transaction from here on had an id yet
      * @param complete whether all requested rows are here, so that the others are gone, held or not committed. False if
-     *     the owner had no lease on a lane of which it requested rows
+     *     the owner's lease has run out on a lane of which it requested rows
      */
     record Claim(long xmin, long xmax, boolean complete, List<OutboxRecord> rows) {
 

@@ -123,8 +123,28 @@ class LaneCursorPositionTest {
 
         cursor.again(501);
 
-        assertThat(position().ids()).hasSize(500);
+        assertThat(position().ids()).hasSize(501);
         assertThat(position().after()).isEqualTo(NOTHING_NEW);
+    }
+
+    @Test
+    void ids_above_a_range_are_asked_for_only_together_with_it() {
+        seen(2, 1_000, 1_002);
+
+        assertThat(position().ids()).containsExactly(1L, 1_001L);
+        assertThat(position().ids()).containsExactly(1L);
+    }
+
+    @Test
+    void rows_above_an_unfinished_search_wait_and_join_the_range() {
+        seen(1_000, 1_002);
+
+        var early = cursor.seen(position(), List.of(1L, 1_001L), new OutboxRecords.Claim(OPEN, XMAX, false, List.of()));
+
+        assertThat(early).containsExactly(1_001L);
+        var position = position();
+        assertThat(position.ids()).isEmpty();
+        assertThat(position.sweep()).isEqualTo(new Sweep(0, 1_002));
     }
 
     @Test

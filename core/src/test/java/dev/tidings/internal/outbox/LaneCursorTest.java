@@ -9,13 +9,13 @@ import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,20 +75,22 @@ class LaneCursorTest {
             committed.addAll(writer.ids());
         }
 
+        /** Now and then, the bodies are so large that only the first rows fit. */
         OutboxRecords.Claim claim(OutboxRecords.Position position, int limit) {
-            var found = new TreeMap<Long, OutboxRecord>();
-            for (var id : position.ids()) if (visible.contains(id)) found.put(id, row(id));
-            for (var id : visible.tailSet(position.sweep().after(), false)) {
-                if (id > position.sweep().to()) break;
-                found.put(id, row(id));
-            }
-            int fresh = 0;
-            for (var id : visible.tailSet(position.after(), false)) {
-                if (fresh++ == limit) break;
-                found.put(id, row(id));
-            }
+            var sweep = position.sweep();
+            var swept = first(limit, visible.subSet(sweep.after(), false, sweep.to(), true));
+            var found = new TreeSet<>(swept);
+            for (var id : position.ids()) if (visible.contains(id)) found.add(id);
+            int requested = found.size();
+            if (swept.size() < limit) found.addAll(first(limit, visible.tailSet(position.after(), false)));
+            var fitting = first(random.nextInt(10) == 0 ? 2 : found.size(), found);
+            boolean complete = swept.size() < limit && fitting.size() >= requested;
             long xmin = open.stream().mapToLong(Writer::xid).min().orElse(nextXid);
-            return new OutboxRecords.Claim(xmin, nextXid, true, List.copyOf(found.values()));
+            return new OutboxRecords.Claim(
+                    xmin,
+                    nextXid,
+                    complete,
+                    fitting.stream().map(ModelLane::row).toList());
         }
 
         Set<Long> committedExcept(List<Long> claimed) {
@@ -127,8 +129,9 @@ class LaneCursorTest {
     }
 
     /** Rows of one subject need this: the later one is published only after the commit of the earlier one. */
-    @Test
-    void a_row_never_overtakes_an_earlier_commit() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void a_row_never_overtakes_an_earlier_commit(int outages) {
         for (int seed = 0; seed < 60; seed++) {
             var random = new Random(seed);
             var lane = new ModelLane(random, 1, true);
@@ -137,8 +140,10 @@ class LaneCursorTest {
             long now = 1;
             for (int step = 0; step < 300; step++) {
                 lane.step();
-                if (random.nextInt(3) == 0)
-                    claim(lane, cursor, claimed, now += random.nextInt(20_000_000), random.nextBoolean() ? 3 : 50, 0);
+                if (random.nextInt(3) != 0) continue;
+                now += random.nextInt(20_000_000);
+                int failing = random.nextInt(10) < outages ? 1 : 0;
+                claim(lane, cursor, claimed, now, List.of(3, 50, 700).get(random.nextInt(3)), failing);
             }
             while (!lane.open.isEmpty()) lane.end();
             for (int last = 0; last < 2_000 && claimed.size() < lane.committed.size(); last++)
@@ -170,6 +175,10 @@ class LaneCursorTest {
         assertThat(claimed).containsExactly(1L, 2L, 3L, 4L, 1L, 2L);
     }
 
+    private static List<Long> first(int count, Collection<Long> ids) {
+        return ids.stream().limit(count).toList();
+    }
+
     /** @param failing one in this many rows fails; 0 for none */
     private static void claim(ModelLane lane, LaneCursor cursor, List<Long> claimed, long now, int limit, int failing) {
         if (lane.visible.headSet(cursor.allBelow().sweep().to(), true).stream().anyMatch(cursor::hasPassed))
@@ -182,8 +191,9 @@ class LaneCursorTest {
             throw new AssertionError("the floor hides a row");
         var position = cursor.position(now);
         var claim = lane.claim(position, limit);
-        var ids = claim.rows().stream().map(OutboxRecord::id).toList();
-        cursor.seen(position, ids, claim);
+        var ids = new ArrayList<>(claim.rows().stream().map(OutboxRecord::id).toList());
+        ids.removeAll(cursor.seen(position, ids, claim));
+        if (!ids.equals(first(ids.size(), lane.visible))) throw new AssertionError("a row overtakes a lower one");
         for (var id : ids) {
             if (failing > 0 && lane.random.nextInt(failing) == 0) {
                 cursor.again(id);
