@@ -50,10 +50,11 @@ final class ClaimedRows {
         try {
             var behind = PublishRetry.behindOthers(rows);
             var burst = new PublishBatch(broker, leases, epochs, environment);
-            burst.send(behind.isEmpty() ? rows : without(behind, rows));
+            var sent = behind.isEmpty() ? rows : without(behind, rows);
+            burst.send(sent);
             remove(burst.done(), epochs);
             for (var row : burst.done()) left.remove(row.key());
-            for (var key : hold(burst, behind)) left.remove(key);
+            for (var key : hold(burst, sent, behind)) left.remove(key);
             return left.size() < rows.size();
         } finally {
             for (var key : left) {
@@ -101,10 +102,10 @@ final class ClaimedRows {
         }
     }
 
-    private List<OutboxRecord.Key> hold(PublishBatch burst, List<OutboxRecord> behind) throws SQLException {
+    private List<OutboxRecord.Key> hold(PublishBatch burst, List<OutboxRecord> sent, List<OutboxRecord> behind)
+            throws SQLException {
         boolean connected = broker.takesMessages();
         var held = new ArrayList<OutboxRecord.Held>();
-        behind.forEach(row -> held.add(PublishRetry.behind(row)));
         var subjects = new HashSet<String>();
         var told = new HashSet<String>();
         for (var failure : burst.failed())
@@ -117,7 +118,22 @@ final class ClaimedRows {
                     });
         for (var row : burst.behind())
             if (subjects.contains(requireNonNull(row.pending().subject()))) held.add(PublishRetry.behind(row));
+        if (!behind.isEmpty()) holdBehind(behind, without(burst.done(), sent), held);
         if (!held.isEmpty()) records.hold(owner, held);
         return held.stream().map(OutboxRecord.Held::key).toList();
+    }
+
+    /** Leaves out subjects with a row that is read again: a held row comes first when it is due, and would overtake it. */
+    private static void holdBehind(
+            List<OutboxRecord> behind, List<OutboxRecord> unpublished, List<OutboxRecord.Held> held) {
+        var keys = new HashSet<OutboxRecord.Key>();
+        for (var each : held) keys.add(each.key());
+        var readAgain = new HashSet<String>();
+        for (var row : unpublished) {
+            var subject = row.pending().subject();
+            if (subject != null && !keys.contains(row.key())) readAgain.add(subject);
+        }
+        for (var row : behind)
+            if (!readAgain.contains(requireNonNull(row.pending().subject()))) held.add(PublishRetry.behind(row));
     }
 }

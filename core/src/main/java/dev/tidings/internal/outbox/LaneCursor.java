@@ -84,6 +84,11 @@ final class LaneCursor {
         return range.to() > 0 && lastSweep != 0 && left > 0 ? left : Long.MAX_VALUE;
     }
 
+    /** Makes the next position search the range. */
+    void searchAtOnce() {
+        lastSweep = 0;
+    }
+
     /** Returns whether rows may appear that no signal announces. */
     boolean expectsMore() {
         return !missing.isEmpty() || !again.isEmpty() || range.to() > 0;
@@ -102,6 +107,7 @@ final class LaneCursor {
                 ? List.of()
                 : ids.stream().filter(id -> id > searchedTo).toList();
         if (!early.isEmpty()) widen(range.after(), highest, claim.xmax()); // one search returns them in order
+        if (!claim.complete() && searchedTo > 0 && !claim.rows().isEmpty()) searchAtOnce();
         var came = new HashSet<>(ids);
         early.forEach(came::remove);
         advance(asked, came, claim);

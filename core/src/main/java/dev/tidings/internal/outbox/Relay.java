@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -227,7 +228,8 @@ public final class Relay {
     private void drain() {
         try {
             long deadline = environment.nanoTime() + LONGEST_DRAIN.toNanos();
-            while (environment.nanoTime() < deadline && pass(UnreadLanes.ALL)) {}
+            do leases.cursors().forEach(LaneCursor::searchAtOnce);
+            while (environment.nanoTime() < deadline && pass(UnreadLanes.ALL));
             floors.store(leases.cursors());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -309,7 +311,7 @@ public final class Relay {
         lanesHere = lanes;
     }
 
-    /** Rotates the lanes, so that none always comes last. */
+    /** Rotates the lanes, so that none always comes last. Those that search a range come first, as their turn is rare. */
     private List<OutboxRecords.Position> positions(long lanes) {
         long now = environment.nanoTime();
         if (!leases.hold(now)) return List.of();
@@ -317,6 +319,7 @@ public final class Relay {
         for (var cursor : leases.cursors())
             if ((lanes & UnreadLanes.of(cursor.lane())) != 0) positions.add(cursor.position(now));
         if (!positions.isEmpty()) Collections.rotate(positions, turn++ % positions.size());
+        positions.sort(Comparator.comparing(each -> each.sweep().to() == 0));
         return positions;
     }
 

@@ -14,6 +14,7 @@ import dev.tidings.ReplyType;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.Transaction;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.eventstore.EventStore;
@@ -23,6 +24,7 @@ import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -299,6 +301,11 @@ final class Stage {
         void closesAndLives() {
             requireNonNull(process)
                     .start("closing", () -> requireNonNull(tidings).close());
+        }
+
+        /** Returns a transaction that stores each message at once, and not with the commit. */
+        Transaction join(Connection connection) {
+            return requireNonNull(tidings).join(connection);
         }
 
         void transacts(Tidings.Work work) {
