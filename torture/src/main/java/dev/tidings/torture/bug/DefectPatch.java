@@ -48,7 +48,9 @@ public record DefectPatch(
      */
     static DefectPatch sql(String function, String right, String wrong) {
         return sql(script -> {
-            int start = script.lastIndexOf("create function " + function + "(");
+            int start = Math.max(
+                    script.lastIndexOf("create function " + function + "("),
+                    script.lastIndexOf("create or replace function " + function + "("));
             int end = script.indexOf("end $$;", start);
             if (start < 0 || script.substring(start, end).lastIndexOf(right) < 0)
                 throw new IllegalStateException("function " + function + " does not contain: " + right);

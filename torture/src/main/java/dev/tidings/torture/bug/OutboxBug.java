@@ -83,7 +83,7 @@ enum OutboxBug implements SeededBug {
                     claim, claim.rows().stream().map(OutboxBug::withoutSubject).toList()));
         }
     },
-    GAP_SKIPPED("rows below the relay's cursor are not asked for", "H21", "reset,kill-leader") {
+    GAP_SKIPPED("rows below the relay's cursor are not asked for", "H21", "cut-frozen,reset") {
         @Override
         public DefectPatch planting() {
             return DefectPatch.store(store -> store.records(method(OutboxRecords.class, "claim", (arguments, right) -> {

@@ -10,12 +10,14 @@ import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.torture.fault.Faults;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.postgresql.PGConnection;
 import org.slf4j.LoggerFactory;
 
 /** Defects in the storage of unhandled messages. */
@@ -79,7 +81,8 @@ enum UnhandledBug implements SeededBug {
                     .and(DefectPatch.sql("unhandled_settle", "u.id = settled and u.claim = token", "u.id = settled"))
                     .and(lease(Duration.ofMillis(1)))
                     .and(DefectPatch.store(store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> {
-                        right.call(arguments);
+                        // The driver's own connection holds no write back, so the inbox answers.
+                        right.call(((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
                         return true;
                     }))));
         }
