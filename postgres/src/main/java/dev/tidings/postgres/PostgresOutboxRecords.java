@@ -33,7 +33,7 @@ final class PostgresOutboxRecords implements OutboxRecords {
           from {schema}.outbox_claim_new(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
     /**
-     * Tells whether none of some leases has run out during the claim: the statement's snapshot is older than that of the
+     * Is false if one of these leases runs out before the claim ends: the statement's snapshot is older than that of the
      * function, and the clock is read after it. The function shows no rows of a lane without a lease, as if they were gone.
      */
     private static final String LEASED = """
