@@ -9,7 +9,6 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
 import java.util.UUID;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -62,11 +61,11 @@ final class OutboxContender implements Contender {
 
     private void publishSlowly(Pace pace, Tally tally) throws Exception {
         var tidings = lasting();
-        try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var callers = new Callers()) {
             tally.begin();
             pace.each((due, messages) -> {
                 for (int i = 0; i < messages; i++)
-                    callers.execute(() -> {
+                    callers.start(() -> {
                         tidings.inTransaction(OutboxContender::publishAfterWork);
                         tally.done(due);
                     });

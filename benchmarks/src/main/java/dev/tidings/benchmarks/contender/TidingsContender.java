@@ -5,12 +5,8 @@ import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.rabbitmq.RabbitBroker;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.UUID;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** Tidings through its public interfaces, with events as JSON. */
 public final class TidingsContender implements Contender {
@@ -75,32 +71,30 @@ public final class TidingsContender implements Contender {
 
     @Override
     public void publish(Pace pace, Tally tally) throws Exception {
-        try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var callers = new Callers()) {
             tally.begin();
             if (pace.isSteady()) pace.each((due, messages) -> publishDue(due, messages, callers, tally));
             else publishUntil(pace.endsAt(), callers, tally);
         }
     }
 
-    private void publishDue(long due, int messages, ExecutorService callers, Tally tally) {
+    private void publishDue(long due, int messages, Callers callers, Tally tally) {
         if (oneByOne) {
-            for (int i = 0; i < messages; i++) callers.execute(() -> publish(due, tally));
+            for (int i = 0; i < messages; i++) callers.start(() -> publish(due, tally));
             return;
         }
-        callers.execute(() -> {
+        callers.start(() -> {
             publishing.publisher().publishAll(Collections.nCopies(messages, event(order, due)));
             for (int i = 0; i < messages; i++) tally.done(due);
         });
     }
 
     /** Starts as many callers as messages may be in flight. Each waits for its confirm. */
-    private void publishUntil(long end, ExecutorService callers, Tally tally) throws Exception {
-        var all = new ArrayList<Future<?>>();
+    private void publishUntil(long end, Callers callers, Tally tally) {
         for (int i = 0; i < Load.IN_FLIGHT; i++)
-            all.add(callers.submit(() -> {
+            callers.start(() -> {
                 while (System.nanoTime() < end) publish(System.nanoTime(), tally);
-            }));
-        for (var caller : all) caller.get();
+            });
     }
 
     private void publish(long sentAt, Tally tally) {
@@ -133,7 +127,10 @@ public final class TidingsContender implements Contender {
     private Tidings.Builder builder() {
         return Instruments.on(Tidings.builder())
                 .source("urn:tidings:benchmarks")
-                .broker(RabbitBroker.builder(broker).maxInFlight(Load.IN_FLIGHT).build())
+                .broker(RabbitBroker.builder(broker)
+                        .maxInFlight(Load.IN_FLIGHT)
+                        .confirmTimeout(Load.PATIENCE) // on a busy machine, a steady load queues up
+                        .build())
                 .format(CloudEventsJson.format());
     }
 
