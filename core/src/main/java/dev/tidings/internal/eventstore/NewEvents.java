@@ -40,6 +40,7 @@ final class NewEvents {
     private final BatchSize size = new BatchSize();
     private final Blame blame = new Blame();
     private final EventAttempts attempts;
+    private final DeathCount deaths;
     private volatile Duration untilNextLook = SHORTEST_LOOK;
     private long position;
     private long savedAt;
@@ -54,6 +55,7 @@ final class NewEvents {
         this.parts = parts;
         this.environment = parts.environment();
         this.attempts = new EventAttempts(lease.name(), retry, environment);
+        this.deaths = new DeathCount(parts.progress());
     }
 
     /**
@@ -75,6 +77,11 @@ final class NewEvents {
     /** Tries the next events one by one, because one of them may have ended the former owner. */
     void suspectNext() {
         eventsToTryAlone = BatchSize.LARGEST;
+    }
+
+    /** Takes back an attempt that the database may still count, although this instance has survived it. */
+    void endOpenAttempt() {
+        deaths.survived();
     }
 
     void lookSoon() {
@@ -135,13 +142,14 @@ final class NewEvents {
     private Duration applySuspect(Lease mine, Page page, long began) throws Exception {
         var event = page.events().getFirst();
         if (parked.contains(event.stream())) return apply(page, began);
-        if (parts.progress().beginAttempt(mine, event.position()) > MOST_DEATHS)
+        if (deaths.begin(mine, event.position()) > MOST_DEATHS)
             return park(
                     event, new IllegalStateException(MOST_DEATHS + " instances ended while they handled this event"));
         try {
             return apply(page, began);
         } finally {
-            if (position < event.position()) parts.progress().endAttempt(mine, event.position());
+            if (position < event.position()) deaths.survived();
+            else deaths.passed();
         }
     }
 

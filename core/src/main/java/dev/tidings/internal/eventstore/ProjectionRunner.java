@@ -154,6 +154,7 @@ final class ProjectionRunner {
 
     @SuppressWarnings("ReferenceEquality") // a lease that was extended may equal the former one
     private Duration advance() throws Exception {
+        newEvents.endOpenAttempt(); // also if the shard has another owner by now
         var mine = shardLease.claim();
         isWorking = mine != null;
         if (mine == null) return BETWEEN_CLAIMS;

@@ -91,6 +91,47 @@ class ProjectionInstancesTest {
         });
     }
 
+    /** The first instance dies at a harmless event, so the next one counts its attempts at it. */
+    private void startAndDieOnce() {
+        var instance = start(
+                "one",
+                (self, projection) -> projection.on(BellPressed.class, (event, tx) -> {
+                    if (++deaths == 1) self.dies();
+                    tx.publish(new DoorOpened(event.data().door(), event.data().time()));
+                }));
+        instance.supervised();
+        instance.appends("harmless", new BellPressed("harmless", 1));
+        stage.until(() -> deaths == 1);
+    }
+
+    private void assertHandledAfterOutage() {
+        stage.passes(A_WHILE);
+        stage.heal();
+        stage.until(() -> !stage.opened().isEmpty() || !parked().isEmpty());
+
+        assertThat(parked()).isEmpty();
+        assertThat(stage.opened()).extracting(DoorOpened::door).containsExactly("harmless");
+    }
+
+    @Test
+    void an_attempt_whose_count_got_no_answer_is_no_death() {
+        startAndDieOnce();
+
+        stage.loseAnswers("ProjectionLog.beginAttempt");
+
+        assertHandledAfterOutage();
+    }
+
+    @Test
+    void an_attempt_that_ends_in_an_outage_is_no_death() {
+        startAndDieOnce();
+
+        stage.silence("ProjectionLog.hold");
+        stage.silence("ProjectionLog.endAttempt");
+
+        assertHandledAfterOutage();
+    }
+
     private Instance startNewVersion() {
         return start(
                 "new",
