@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * has survived it takes it back. For one thread.
  *
  * <p>A call without an answer may or may not have taken effect. Then the count becomes too low rather than too high: a
- * harmful event may cost one more instance for each such call, but an outage parks no harmless one.
+ * harmful event may cost one more instance for each such call. An instance that stops before the database answers
+ * again leaves its attempt counted.
  */
 final class DeathCount {
 

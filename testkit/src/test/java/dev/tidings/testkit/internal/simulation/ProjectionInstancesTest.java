@@ -132,6 +132,27 @@ class ProjectionInstancesTest {
         assertHandledAfterOutage();
     }
 
+    @Test
+    void an_event_that_ends_its_process_is_parked_after_an_outage_too() {
+        var instance = start(
+                "one",
+                (self, projection) -> projection.on(BellPressed.class, (event, tx) -> {
+                    deaths++;
+                    self.dies();
+                }));
+        instance.supervised();
+        instance.appends("killer", new BellPressed("killer", 1));
+        stage.until(() -> deaths == 4);
+        stage.loseAnswers("ProjectionLog.beginAttempt");
+        stage.loseAnswers("ProjectionLog.endAttempt");
+        stage.passes(A_WHILE);
+
+        stage.heal();
+        stage.until(() -> !parked().isEmpty());
+
+        assertThat(deaths).as("the outage may reset the count").isBetween(6, 4 + 5);
+    }
+
     private Instance startNewVersion() {
         return start(
                 "new",
