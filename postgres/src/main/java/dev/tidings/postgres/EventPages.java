@@ -47,11 +47,14 @@ final class EventPages {
         select {columns}, case when octet_length(data) <= share.bytes then data end
           from {events} e, (select ?::int as bytes) share""";
 
+    private static final String WITHOUT_DATA = "select {columns}, '' from {events} e";
+
     /** Large events are rarely alone. So many reads after one of them do not try {@link #SMALL}. */
     private static final int READS_AFTER_LARGE = 16;
 
     private final String measured;
     private final String small;
+    private final String withoutData;
     private final int limitParameter;
     private final AtomicInteger readsToMeasure = new AtomicInteger();
 
@@ -59,6 +62,7 @@ final class EventPages {
     EventPages(String call) {
         this.measured = measured(call + " with ordinality", "ordinality");
         this.small = SMALL.replace("{columns}", COLUMNS).replace("{events}", call);
+        this.withoutData = WITHOUT_DATA.replace("{columns}", COLUMNS).replace("{events}", call);
         this.limitParameter = (int) call.chars().filter(each -> each == '?').count();
     }
 
@@ -86,6 +90,13 @@ final class EventPages {
         }
         try (var statement = connection.prepareStatement(measured)) {
             return requireNonNull(events(statement, limit, binding));
+        }
+    }
+
+    /** Returns the first event with empty data, or none. */
+    List<EventRecord> peek(Connection connection, Binding binding) throws SQLException {
+        try (var statement = connection.prepareStatement(withoutData)) {
+            return requireNonNull(events(statement, 1, binding));
         }
     }
 

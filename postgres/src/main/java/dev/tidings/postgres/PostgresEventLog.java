@@ -264,11 +264,24 @@ final class PostgresEventLog implements EventLog {
         return database.ask(connection -> {
             long horizon = horizon(connection);
             if (horizon <= after) return new Page(List.of(), after);
-            var events = next(connection, after, horizon, types, shard, limit);
-            return new Page(
-                    events,
-                    EventLog.isLast(events, limit) ? horizon : events.getLast().position());
+            return page(
+                    ofAll.read(connection, limit, between(connection, after, horizon, types, shard)), limit, horizon);
         });
+    }
+
+    @Override
+    public Page peek(long after, Collection<String> types, Shard shard) {
+        return database.ask(connection -> {
+            long horizon = horizon(connection);
+            if (horizon <= after) return new Page(List.of(), after);
+            return page(ofAll.peek(connection, between(connection, after, horizon, types, shard)), 1, horizon);
+        });
+    }
+
+    private static Page page(List<EventRecord> events, int limit, long horizon) {
+        return new Page(
+                events,
+                EventLog.isLast(events, limit) ? horizon : events.getLast().position());
     }
 
     private long horizon(Connection connection) throws SQLException {
@@ -279,15 +292,14 @@ final class PostgresEventLog implements EventLog {
         }
     }
 
-    private List<EventRecord> next(
-            Connection connection, long after, long horizon, Collection<String> types, Shard shard, int limit)
-            throws SQLException {
-        return ofAll.read(connection, limit, statement -> {
+    private static EventPages.Binding between(
+            Connection connection, long after, long horizon, Collection<String> types, Shard shard) {
+        return statement -> {
             statement.setArray(1, SqlArrays.of(connection, "text", types, type -> type));
             statement.setLong(2, after);
             statement.setLong(3, horizon);
             statement.setInt(4, shard.number());
             statement.setInt(5, shard.count());
-        });
+        };
     }
 }

@@ -49,6 +49,9 @@ final class PostgresProjectionLog implements ProjectionLog {
         update {schema}.event_projection set attempts = attempts - 1
          where name = ? and shard = ? and attempted = ? and attempts > 0""";
 
+    private static final String OPEN_ATTEMPTS =
+            "select attempts from {schema}.event_projection where name = ? and shard = ? and epoch = ? and attempted = ?";
+
     /** A lease that was given back stays free. */
     private static final String EXTEND = """
         update {schema}.event_projection set expires_at = clock_timestamp() + ? * interval '1 millisecond'
@@ -195,6 +198,21 @@ final class PostgresProjectionLog implements ProjectionLog {
                 statement.setInt(2, lease.shard().number());
                 statement.setLong(3, position);
                 return statement.executeUpdate();
+            }
+        });
+    }
+
+    @Override
+    public int openAttempts(Lease lease, long position) {
+        return database.ask(connection -> {
+            try (var statement = connection.prepareStatement(schema.in(OPEN_ATTEMPTS))) {
+                statement.setString(1, lease.shard().projection());
+                statement.setInt(2, lease.shard().number());
+                statement.setLong(3, lease.epoch());
+                statement.setLong(4, position);
+                try (var row = statement.executeQuery()) {
+                    return row.next() ? row.getInt(1) : 0;
+                }
             }
         });
     }

@@ -2,6 +2,7 @@ package dev.tidings.internal.eventstore;
 
 import dev.tidings.UnavailableException;
 import dev.tidings.spi.DatabaseOutage;
+import java.util.Optional;
 
 /** Tells the failures that an event has caused from those of the database. For one thread. */
 final class Blame {
@@ -18,9 +19,23 @@ final class Blame {
      */
     private static final int MOST_CUT_OFFS = 3;
 
+    private static final int DEEPEST_CAUSE = 20;
+
     private String subject = "";
     private int conflicts;
     private int cutOffs;
+
+    /** Returns why a read has failed, if the data of an event may be the cause. */
+    static Optional<Throwable> ofRead(Throwable failure) {
+        // The driver reports its own lack of memory with the SQL state of the server's.
+        var cause = failure;
+        for (int depth = 0; cause != null && depth < DEEPEST_CAUSE; depth++, cause = cause.getCause())
+            if (cause instanceof OutOfMemoryError) return Optional.of(cause);
+        boolean isTemporary = failure instanceof UnavailableException
+                || DatabaseOutage.isConflict(failure)
+                || DatabaseOutage.isLockTimeout(failure);
+        return isTemporary ? Optional.empty() : Optional.of(failure);
+    }
 
     /**
      * Returns if the failure counts for the events of the batch, and otherwise throws it.

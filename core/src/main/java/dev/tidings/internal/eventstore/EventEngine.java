@@ -20,7 +20,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class EventEngine {
 
     private static final Logger log = LoggerFactory.getLogger(Projection.class);
+
+    private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(1);
 
     private final EventStore events;
     private final UnitOfWork work;
@@ -96,7 +97,7 @@ public final class EventEngine {
                         parts.work(),
                         parts.watch(),
                         parts.environment(),
-                        new Semaphore(1)));
+                        new ShardGate()));
     }
 
     private static boolean isFirst(Projection projection, Collection<Projection> all) {
@@ -154,11 +155,16 @@ public final class EventEngine {
     /**
      * Stops, and waits for the running transactions.
      *
-     * @param atMost the limit for all together
+     * @param atMost the limit for all together. An attempt that would count as a death gets a second more
      */
     public void close(Duration atMost) {
         stop();
         long end = environment.nanoTime() + atMost.toNanos();
-        for (var runner : runners) runner.awaitEnd(Duration.ofNanos(Math.max(0, end - environment.nanoTime())));
+        for (var runner : runners) runner.awaitEnd(until(end));
+        for (var runner : runners) runner.awaitOpenAttempt(until(end + AFTER_INTERRUPT.toNanos()));
+    }
+
+    private Duration until(long nanoTime) {
+        return Duration.ofNanos(Math.max(0, nanoTime - environment.nanoTime()));
     }
 }

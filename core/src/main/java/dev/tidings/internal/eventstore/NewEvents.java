@@ -7,6 +7,7 @@ import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.EventLog.Page;
 import dev.tidings.spi.store.ProjectionLog.Lease;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +28,6 @@ final class NewEvents {
     private static final Duration WHILE_HALTED = Duration.ofMillis(50);
     private static final Duration SHORTEST_LOOK = Duration.ofMillis(10);
     private static final Duration LONGEST_LOOK = Duration.ofMillis(500);
-    private static final Duration WHILE_ANOTHER_IS_TRIED = Duration.ofMillis(100);
-
-    /** After five seconds, a slow event no longer holds up the other projections. */
-    private static final int MOST_WAITS = 50;
 
     private final ShardLease lease;
     private final TimedBatches batches;
@@ -44,8 +41,7 @@ final class NewEvents {
     private volatile Duration untilNextLook = SHORTEST_LOOK;
     private long position;
     private long savedAt;
-    private int eventsToTryAlone;
-    private int waits;
+    private int suspects;
 
     NewEvents(
             Backoff retry, ShardLease lease, TimedBatches batches, ParkedStreams parked, ProjectionRunner.Parts parts) {
@@ -74,14 +70,17 @@ final class NewEvents {
         position = stored;
     }
 
-    /** Tries the next events one by one, because one of them may have ended the former owner. */
+    /** Tries the next events one by one, because one of them may have ended the former owner, or is unreadable. */
     void suspectNext() {
-        eventsToTryAlone = BatchSize.LARGEST;
+        suspects = BatchSize.LARGEST;
     }
 
-    /** Takes back an attempt that the database may still count, although this instance has survived it. */
-    void endOpenAttempt() {
-        deaths.survived();
+    boolean hasSuspects() {
+        return suspects > 0;
+    }
+
+    DeathCount deaths() {
+        return deaths;
     }
 
     void lookSoon() {
@@ -89,12 +88,18 @@ final class NewEvents {
     }
 
     /** Applies one batch, and returns the pause before the next. */
-    Duration applyNext(Lease mine, Set<String> types) throws Exception {
+    Duration applyNext(Lease mine, Set<String> types, ShardGate.Turn turn) throws Exception {
         var untilRetry = attempts.untilNext();
         if (untilRetry.isPositive()) return untilRetry.compareTo(lease.renewal()) < 0 ? untilRetry : lease.renewal();
-        if (eventsToTryAlone > 0) return applyAlone(mine, types);
+        if (hasSuspects()) return applySuspect(mine, types, turn);
         long began = environment.nanoTime();
-        var page = size.cut(parts.events().next(position, types, mine.shard(), size.limit()));
+        Page page;
+        try {
+            page = size.cut(parts.events().next(position, types, mine.shard(), size.limit()));
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (Blame.ofRead(e).isPresent()) suspectNext();
+            throw e;
+        }
         return page.events().isEmpty() ? goneTo(page.upTo()) : apply(page, began);
     }
 
@@ -118,39 +123,43 @@ final class NewEvents {
         savedAt = environment.nanoTime();
     }
 
-    /**
-     * Applies one event, which may have ended the process of the former owner. Other such events wait meanwhile, so
-     * that a death counts for one event only.
-     */
-    private Duration applyAlone(Lease mine, Set<String> types) throws Exception {
-        boolean isAlone = parts.suspects().tryAcquire();
-        if (!isAlone && ++waits < MOST_WAITS) return WHILE_ANOTHER_IS_TRIED;
-        try {
-            if (isAlone) waits = 0;
-            long began = environment.nanoTime();
-            var page = parts.events().next(position, types, mine.shard(), 1);
-            if (page.events().isEmpty()) {
-                eventsToTryAlone = 0; // the former owner had no others
-                return goneTo(page.upTo());
-            }
-            return isAlone ? applySuspect(mine, page, began) : apply(page, began);
-        } finally {
-            if (isAlone) parts.suspects().release();
+    /** Applies one event. Its data is read only while an attempt at it counts. */
+    private Duration applySuspect(Lease mine, Set<String> types, ShardGate.Turn turn) throws Exception {
+        long began = environment.nanoTime();
+        var peeked = parts.events().peek(position, types, mine.shard());
+        if (peeked.events().isEmpty()) {
+            suspects = 0; // all suspects are passed
+            return goneTo(peeked.upTo());
         }
-    }
-
-    private Duration applySuspect(Lease mine, Page page, long began) throws Exception {
-        var event = page.events().getFirst();
-        if (parked.contains(event.stream())) return apply(page, began);
-        if (deaths.begin(mine, event.position()) > MOST_DEATHS)
+        var event = peeked.events().getFirst();
+        if (parked.contains(event.stream())) return apply(new Page(List.of(), peeked.upTo()), began);
+        var lastFailure = attempts.givenUp(event);
+        if (lastFailure != null) return park(event, lastFailure);
+        int died = deaths.at(mine, event.position());
+        if (died >= MOST_DEATHS)
             return park(
                     event, new IllegalStateException(MOST_DEATHS + " instances ended while they handled this event"));
+        if (!turn.admits(event.stream(), event.version(), died)) return ShardGate.WAIT;
+        deaths.begin(mine, event.position());
         try {
-            return apply(page, began);
+            return readAndApply(event, mine, types, began);
         } finally {
             if (position < event.position()) deaths.survived();
             else deaths.passed();
         }
+    }
+
+    private Duration readAndApply(EventRecord peeked, Lease mine, Set<String> types, long began) throws Exception {
+        Page page;
+        try {
+            page = parts.events().next(position, types, mine.shard(), 1);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            var cause = Blame.ofRead(e);
+            if (cause.isEmpty()) throw e;
+            attempts.failed(peeked, cause.get());
+            return Duration.ZERO;
+        }
+        return apply(page, began);
     }
 
     private Duration apply(Page page, long began) throws Exception {
@@ -175,7 +184,7 @@ final class NewEvents {
             return failed(events.getFirst(), events.size() == 1, e);
         }
         saved(reached.position());
-        if (eventsToTryAlone > 0) eventsToTryAlone--;
+        if (suspects > 0) suspects--;
         size.succeeded(page, position, Duration.ofNanos(environment.nanoTime() - began));
         lookSoon();
         return reached.isHalted() ? WHILE_HALTED : Duration.ZERO;

@@ -41,11 +41,11 @@ final class ParkedRetries {
     }
 
     /**
-     * Applies one batch of a stream.
+     * Applies one batch of a stream, if the turn admits it.
      *
      * @param position the position of the shard. Later events come with those of the other streams
      */
-    void continueWith(ParkedStream left, Set<String> types, long position) throws Exception {
+    void continueWith(ParkedStream left, Set<String> types, long position, ShardGate.Turn turn) throws Exception {
         var stream = left.stream();
         var known = parked.get(stream);
         if (known.retries() >= ParkedStreams.MOST_RETRIES) {
@@ -55,6 +55,7 @@ final class ParkedRetries {
                             + " retries ended without a result: the instance ended, or a database did not answer"));
             return;
         }
+        if (!turn.admits(stream, left.version(), known.retries())) return;
         if (!stream.equals(current)) limit = BatchSize.LARGEST;
         current = stream;
         int most = batches.takesOneEvent() ? 1 : limit;

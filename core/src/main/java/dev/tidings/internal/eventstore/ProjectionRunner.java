@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,18 +40,16 @@ final class ProjectionRunner {
     private final ParkedStreams parked;
     private final NewEvents newEvents;
     private final ParkedRetries retries;
+    private final DeathCount deaths;
+    private final ShardGate.Turn turn;
     private final BackgroundTask task;
     private volatile boolean isWorking;
 
     // Only the task uses this field and the field below.
     private @Nullable Lease lease;
-    private boolean isRetryNext;
+    private boolean isRetryNext = true;
 
-    /**
-     * The parts that all projections of an application share.
-     *
-     * @param suspects the permit to try an event that may end the process; there is only one
-     */
+    /** The parts that all projections of an application share. */
     record Parts(
             EventLog events,
             ProjectionLog progress,
@@ -60,7 +57,7 @@ final class ProjectionRunner {
             UnitOfWork work,
             HandlerWatch watch,
             Environment environment,
-            Semaphore suspects) {}
+            ShardGate gate) {}
 
     /**
      * @param isFirst whether the application has no earlier version of the projection
@@ -88,13 +85,19 @@ final class ProjectionRunner {
         var batches = new TimedBatches(projection, shardLease, handlers, task::isStopping, parts);
         this.newEvents = new NewEvents(settings.retry(), shardLease, batches, parked, parts);
         this.retries = new ParkedRetries(shardLease, batches, parked, parts.events());
+        this.deaths = newEvents.deaths();
+        this.turn = parts.gate().turnOf(shardLease.name());
     }
 
     private final class Advance implements BackgroundTask.Pass {
 
         @Override
         public Duration run() throws Exception {
-            return advance();
+            try {
+                return advance();
+            } finally {
+                turn.end();
+            }
         }
 
         /** Reads the position again, because a commit without an answer may have taken effect. */
@@ -105,11 +108,14 @@ final class ProjectionRunner {
 
         /**
          * Keeps the lease after an interrupt, because the handler may hang. The next owner then tries the events one by
-         * one.
+         * one. An attempt that still counts must not look like a death, so its lease is always given back.
          */
         @Override
         public void end(boolean interrupted) {
-            if (!interrupted) shardLease.end();
+            if (deaths.isOpen()) {
+                shardLease.giveBack();
+                deaths.survived();
+            } else if (!interrupted) shardLease.end();
         }
     }
 
@@ -145,6 +151,11 @@ final class ProjectionRunner {
         }
     }
 
+    /** Waits until an interrupted attempt is taken back, so that this stop does not count as a death. */
+    void awaitOpenAttempt(Duration atMost) {
+        if (deaths.isOpen()) awaitEnd(atMost);
+    }
+
     /** Looks for events soon, because this instance is about to commit some. */
     void expectEvents() {
         if (!isWorking) return;
@@ -154,25 +165,32 @@ final class ProjectionRunner {
 
     @SuppressWarnings("ReferenceEquality") // a lease that was extended may equal the former one
     private Duration advance() throws Exception {
-        newEvents.endOpenAttempt(); // also if the shard has another owner by now
         var mine = shardLease.claim();
         isWorking = mine != null;
+        if (mine != null && mine != lease) begin(mine);
+        // After the claim, because a lease that runs out looks like a death. Also if the shard has another owner.
+        deaths.survived();
         if (mine == null) return BETWEEN_CLAIMS;
-        if (mine != lease) begin(mine);
+        if (!turn.begin(newEvents.hasSuspects())) return ShardGate.WAIT;
         try {
-            isRetryNext = !isRetryNext;
-            var retry = isRetryNext ? parked.nextRetry(handlers.types()) : Optional.<ParkedStream>empty();
-            if (retry.isEmpty()) return newEvents.applyNext(mine, typesOf(mine));
-            // A retry on request skips events that this version does not handle.
-            var types = retry.get().isRetryRequested() ? handlers.types() : typesOf(mine);
-            retries.continueWith(retry.get(), types, newEvents.position());
-            newEvents.lookSoon();
-            return Duration.ZERO;
+            return applyBatch(mine);
         } catch (ShardLease.LostException e) {
             log.info("{}: another instance has taken over", shardLease.name());
             shardLease.forget();
             return BETWEEN_CLAIMS;
+        } finally {
+            if (!turn.isRefused()) isRetryNext = !isRetryNext;
         }
+    }
+
+    private Duration applyBatch(Lease mine) throws Exception {
+        var retry = isRetryNext ? parked.nextRetry(handlers.types()) : Optional.<ParkedStream>empty();
+        if (retry.isEmpty()) return newEvents.applyNext(mine, typesOf(mine), turn);
+        // A retry on request skips events that this version does not handle.
+        var types = retry.get().isRetryRequested() ? handlers.types() : typesOf(mine);
+        retries.continueWith(retry.get(), types, newEvents.position(), turn);
+        newEvents.lookSoon();
+        return turn.isRefused() ? ShardGate.WAIT : Duration.ZERO;
     }
 
     private void begin(Lease claimed) {

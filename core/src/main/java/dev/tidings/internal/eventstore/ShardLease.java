@@ -145,7 +145,11 @@ final class ShardLease {
 
     /** Gives the lease back, so that another instance can claim the shard at once. */
     void end() {
-        if (current == null) return;
+        if (current != null) giveBack();
+    }
+
+    /** Gives the lease back, even if this instance has forgotten it after a failure. */
+    void giveBack() {
         current = null;
         log.claim(shard, owner, Duration.ZERO);
     }

@@ -102,6 +102,15 @@ public interface EventLog {
     }
 
     /**
+     * Returns the same page as {@link #next(long, Collection, Shard, int) next} with a limit of one, but may leave the
+     * data of the event empty. A projection can then park an event whose data it cannot read. By default this reads the
+     * data, too.
+     */
+    default Page peek(long after, Collection<String> types, Shard shard) {
+        return next(after, types, shard, 1);
+    }
+
+    /**
      * Events to append.
      *
      * @param id identifies a repeated append; null if there can be none

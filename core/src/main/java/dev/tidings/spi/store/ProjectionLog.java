@@ -39,7 +39,7 @@ public interface ProjectionLog {
     Lease claim(Shard shard, Owner owner, Duration lease);
 
     /**
-     * Counts an attempt at an event that may end the process, before its handler runs.
+     * Counts an attempt at an event that may end the process, before its data is read.
      *
      * @return how many attempts at this event have not ended, including this one; 0 if another instance has the shard
      */
@@ -47,6 +47,17 @@ public interface ProjectionLog {
 
     /** Takes an attempt back, because the process has survived it. */
     void endAttempt(Lease lease, long position);
+
+    /**
+     * Returns how many attempts at the next event of a shard have not ended; 0 if another instance has the shard. By
+     * default this begins an attempt and takes it back, so a failure in between leaves it counted.
+     */
+    default int openAttempts(Lease lease, long position) {
+        int begun = beginAttempt(lease, position);
+        if (begun == 0) return 0;
+        endAttempt(lease, position);
+        return begun - 1;
+    }
 
     /**
      * Locks a shard until the transaction ends. The database ends the transaction if its client is silent for six times

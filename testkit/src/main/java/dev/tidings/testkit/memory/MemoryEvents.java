@@ -230,6 +230,26 @@ final class MemoryEvents implements EventLog {
         }
     }
 
+    @Override
+    public Page peek(long after, Collection<String> types, Shard shard) {
+        var page = next(after, types, shard, 1);
+        return new Page(page.events().stream().map(MemoryEvents::withoutData).toList(), page.upTo());
+    }
+
+    private static EventRecord withoutData(EventRecord event) {
+        var whole = event.content();
+        var content = new EventContent(
+                whole.id(),
+                whole.source(),
+                whole.type(),
+                whole.dataschema(),
+                whole.time(),
+                whole.correlationId(),
+                whole.causationId(),
+                "");
+        return new EventRecord(event.stream(), event.version(), event.position(), content);
+    }
+
     long lastPosition() {
         return lastPosition;
     }

@@ -211,6 +211,14 @@ final class MemoryProjections implements ProjectionLog, Projections {
     }
 
     @Override
+    public int openAttempts(Lease lease, long position) {
+        return guarded(() -> {
+            var row = row(lease.shard());
+            return row.epoch == lease.epoch() && row.attempted == position ? row.attempts : 0;
+        });
+    }
+
+    @Override
     public @Nullable Permit hold(Connection connection, Lease lease) throws SQLException {
         return MemoryConnection.write(database, connection, transaction -> {
             var row = row(lease.shard());

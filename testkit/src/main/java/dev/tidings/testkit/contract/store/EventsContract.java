@@ -9,6 +9,7 @@ import dev.tidings.spi.store.EventLog.Append;
 import dev.tidings.spi.store.EventLog.Appended;
 import dev.tidings.spi.store.EventLog.EventContent;
 import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -212,5 +213,20 @@ interface EventsContract {
         var page = events().next(0, Set.of("order.confirmed", "order.placed"), 2);
         assertThat(texts(page.events())).containsExactly("1", "2");
         assertThat(texts(events().next(page.upTo(), TYPES, 2).events())).containsExactly("3");
+    }
+
+    @Test
+    default void a_peek_names_the_next_event() throws SQLException {
+        append(ORDER, ExpectedVersion.any(), "1", "2");
+        var all = new Shard("orders", 0, 1);
+
+        for (long after = 0, pages = 0; pages < 3; pages++) {
+            var page = events().next(after, TYPES, all, 1);
+            assertThat(events().peek(after, TYPES, all))
+                    .usingRecursiveComparison()
+                    .ignoringFields("events.content.data")
+                    .isEqualTo(page);
+            after = page.upTo();
+        }
     }
 }

@@ -280,6 +280,19 @@ interface ProjectionsContract {
     }
 
     @Test
+    default void asking_for_the_open_attempts_counts_none() {
+        var first = claim("one", LONG);
+        log().beginAttempt(first, 7);
+        log().claim(ORDERS, owner("one"), Duration.ZERO);
+        var second = claim("other", LONG);
+
+        assertThat(log().openAttempts(first, 7)).isZero();
+        assertThat(log().openAttempts(second, 7)).isEqualTo(1);
+        assertThat(log().beginAttempt(second, 7)).isEqualTo(2);
+        assertThat(log().openAttempts(second, 8)).isZero();
+    }
+
+    @Test
     default void a_definition_that_returns_is_the_newest() {
         claim("one", LONG);
         define(fixture(), "orders", BOTH);

@@ -2,6 +2,8 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Pauses;
 import dev.tidings.UnavailableException;
+import dev.tidings.spi.store.EventLog;
+import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.OutboxSignal;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -25,6 +28,7 @@ final class Ports implements PortCalls.Mishaps, Wiring {
     private final Map<String, String> refused = new HashMap<>(); // port → SQL state
 
     private final Set<String> unanswered = new HashSet<>();
+    private Consumer<EventRecord> atRead = event -> {};
 
     Ports(Supplier<Duration> now) {
         this.now = now;
@@ -49,6 +53,10 @@ final class Ports implements PortCalls.Mishaps, Wiring {
         unanswered.add(port);
     }
 
+    void atRead(Consumer<EventRecord> mishap) {
+        atRead = mishap;
+    }
+
     void heal() {
         refused.clear();
         unanswered.clear();
@@ -65,6 +73,16 @@ final class Ports implements PortCalls.Mishaps, Wiring {
     @Override
     public void after(SimulatedProcess process, PortCalls.Call call) throws SQLException {
         if (unanswered.contains(call.toString())) throw new SQLException("no answer to " + call, "08006");
+    }
+
+    @Override
+    public EventLog events(EventLog sound) {
+        return PortStub.of(EventLog.class, sound, (method, real) -> {
+            var answer = real.call();
+            if (answer instanceof EventLog.Page page)
+                for (var event : page.events()) if (!event.content().data().isEmpty()) atRead.accept(event);
+            return answer;
+        });
     }
 
     /** Only records signals, because they cannot fail. */

@@ -22,6 +22,7 @@ import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.Connection;
@@ -157,6 +158,11 @@ final class Stage {
         ports.heal();
     }
 
+    /** Runs the mishap whenever the data of a new event reaches a projection. */
+    void atRead(Consumer<EventRecord> mishap) {
+        ports.atRead(mishap);
+    }
+
     Object data(OutgoingMessage message) {
         return format.named(message.properties().messageId()).data();
     }
@@ -281,6 +287,10 @@ final class Stage {
 
         EventStore events() {
             return requireNonNull(tidings).events();
+        }
+
+        boolean isAlive() {
+            return service.isAlive();
         }
 
         boolean hasStopped() {

@@ -1,0 +1,183 @@
+package dev.tidings.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.Backoff;
+import dev.tidings.Tidings;
+import dev.tidings.eventstore.EventHandler;
+import dev.tidings.eventstore.ExpectedVersion;
+import dev.tidings.eventstore.Projection;
+import dev.tidings.eventstore.StreamId;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.testkit.internal.process.Watchdog;
+import dev.tidings.testkit.memory.InMemoryBroker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Events that a projection cannot read, and the count of deaths, with the real driver and server (H47). */
+class HarmfulEventsTest {
+
+    /** An append refuses so much data, but an import with SQL does not. */
+    private static final String ENLARGE_PIANO =
+            "update {schema}.event set data = data || repeat(' ', 80000000) where stream_id = 'piano'";
+
+    /** Moves the data out of its row, and destroys it there. */
+    private static final String DAMAGE_PIANO = """
+        update tidings.event set data = data || repeat(' ', 900000) where stream_id = 'piano';
+        create extension pg_surgery;
+        do $$ begin
+            execute (select format('select heap_force_kill(%1$L, array(select ctid from %1$s))', reltoastrelid::regclass)
+                       from pg_class where oid = 'tidings.event'::regclass);
+        end $$""";
+
+    @RegisterExtension
+    final World world = new World();
+
+    private void appendEvents(PostgresStore store) {
+        var tidings = world.start(application -> application.store(store).types(Moved.class));
+        for (var thing : List.of("chair", "piano", "table"))
+            tidings.inTransaction(tx -> tidings.events()
+                    .append(tx, StreamId.of("thing", thing), ExpectedVersion.any(), List.of(new Moved(thing, 1))));
+        tidings.close();
+    }
+
+    private static Projection moves(EventHandler<Moved> handler) {
+        return Projection.named("moves").retry(Backoff.none()).on(Moved.class, handler);
+    }
+
+    private boolean hasPassedAll() {
+        return world.count("""
+            select count(*) from {schema}.event_projection where position >= (select max(position) from {schema}.event)""") == 1;
+    }
+
+    /** Only a superuser may damage a table, so this test has a server of its own. */
+    @Tag("faults")
+    @Test
+    void an_event_whose_data_is_damaged_on_disk_is_parked(@TempDir Path directory) throws Exception {
+        assumeTrue(PrivatePostgres.isInstalled(PrivatePostgres.POSTGRESQL_15));
+        try (var server = PrivatePostgres.start(PrivatePostgres.POSTGRESQL_15, directory);
+                var pool = OwnSchema.pool(server.jdbcUrl(), PrivatePostgres.USER, "");
+                var connection = pool.getConnection();
+                var statement = connection.createStatement()) {
+            var store = PostgresStore.of(pool).migrate();
+            appendEvents(store);
+            statement.execute(DAMAGE_PIANO);
+            var seen = new CopyOnWriteArrayList<String>();
+
+            try (var tidings = world.start(application -> application
+                    .store(store)
+                    .project(moves((event, tx) -> seen.add(event.data().thing()))))) {
+                await().until(() -> seen.contains("table"));
+
+                assertThat(seen).containsExactly("chair", "table");
+                assertThat(tidings.events().projections().list().getFirst().parked())
+                        .singleElement()
+                        .asString()
+                        .contains("piano", "missing chunk");
+            }
+        }
+    }
+
+    @Test
+    void a_stop_that_interrupts_a_handler_is_no_death() throws Exception {
+        appendEvents(world.store());
+        try (var first = world.start(application -> application.project(moves((event, tx) -> {})))) {
+            await().until(() -> first.events().projections().list().size() == 1 && hasPassedAll());
+        }
+        world.execute("update {schema}.event_projection set position = 0, owner = 'dead', expires_at = now()");
+        var begun = new CountDownLatch(1);
+        var second = world.start(application -> application
+                .drainTimeout(Duration.ofMillis(1))
+                .project(moves((event, tx) -> {
+                    begun.countDown();
+                    new CountDownLatch(1).await();
+                })));
+        begun.await();
+        var attempts = "select attempts::bigint from {schema}.event_projection";
+        assertThat(world.count(attempts)).isEqualTo(1);
+
+        second.close();
+
+        await().until(() -> world.count(attempts) == 0);
+    }
+
+    @Tag("faults")
+    @ParameterizedTest
+    @CsvSource({"-XX:+ExitOnOutOfMemoryError, 6, 5 instances ended", "-XX:-ExitOnOutOfMemoryError, 0, Java heap space"})
+    void an_event_that_is_larger_than_the_heap_is_parked(String option, int expectedDeaths, String why)
+            throws Exception {
+        appendEvents(world.store());
+        world.execute(ENLARGE_PIANO);
+
+        int deaths = 0;
+        while (deaths <= expectedDeaths && dies(option)) deaths++;
+
+        assertThat(deaths).isEqualTo(expectedDeaths);
+        assertThat(world.texts("select stream_id || ': ' || why from {schema}.event_parked"))
+                .singleElement()
+                .asString()
+                .contains("piano: ", why);
+    }
+
+    private boolean dies(String option) throws IOException, InterruptedException {
+        var pool = (HikariDataSource) world.dataSource();
+        var process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx64m",
+                        "-XX:TieredStopAtLevel=1",
+                        option,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        SmallService.class.getName(),
+                        pool.getJdbcUrl(),
+                        pool.getUsername(),
+                        pool.getPassword(),
+                        world.schema())
+                .redirectErrorStream(true)
+                .redirectOutput(Path.of("target", "small-service.log").toFile())
+                .start();
+        Watchdog.over(process);
+        try {
+            await().until(() -> !process.isAlive() || hasPassedAll());
+            return !process.isAlive();
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /** A process that runs the projection until it is killed. */
+    static final class SmallService {
+
+        private SmallService() {}
+
+        /** @param arguments URL, user, password and schema of the database */
+        public static void main(String[] arguments) {
+            var pool = new HikariDataSource();
+            pool.setJdbcUrl(arguments[0]);
+            pool.setUsername(arguments[1]);
+            pool.setPassword(arguments[2]);
+            Tidings.builder()
+                    .source("urn:tidings:test")
+                    .broker(InMemoryBroker.create().connect())
+                    .format(CloudEventsJson.format())
+                    .store(PostgresStore.of(pool, arguments[3]))
+                    .types(Moved.class)
+                    .project(moves((event, tx) -> {}).lease(Duration.ofSeconds(1)))
+                    .build()
+                    .start();
+        }
+    }
+}
