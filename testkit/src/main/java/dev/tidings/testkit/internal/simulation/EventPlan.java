@@ -18,6 +18,7 @@ import java.util.random.RandomGenerator;
  * @param open the longest time that a transaction stays open after its append
  * @param slow share of events whose handler takes seconds, often longer than the lease
  * @param stubborn share of events whose handler fails late or hangs until a person helps
+ * @param deadly share of events whose handler ends the process until a person helps
  */
 record EventPlan(
         int instances,
@@ -32,7 +33,8 @@ record EventPlan(
         double broken,
         Duration open,
         double slow,
-        double stubborn) {
+        double stubborn,
+        double deadly) {
 
     static EventPlan drawn(RandomGenerator random) {
         return new EventPlan(
@@ -48,6 +50,7 @@ record EventPlan(
                 random.nextInt(3) > 0 ? 0 : random.nextDouble(0.4),
                 Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(1, random.nextInt(4) > 0 ? 500 : 20_000)),
                 random.nextInt(10) > 0 ? 0 : random.nextDouble(0.5),
+                random.nextInt(20) > 0 ? 0 : random.nextDouble(0.3),
                 random.nextInt(20) > 0 ? 0 : random.nextDouble(0.3));
     }
 }
