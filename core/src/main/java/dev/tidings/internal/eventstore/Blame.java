@@ -2,6 +2,7 @@ package dev.tidings.internal.eventstore;
 
 import dev.tidings.UnavailableException;
 import dev.tidings.spi.DatabaseOutage;
+import java.sql.SQLException;
 import java.util.Optional;
 
 /** Tells the failures that an event has caused from those of the database. For one thread. */
@@ -27,14 +28,18 @@ final class Blame {
 
     /** Returns why a read has failed, if the data of an event may be the cause. */
     static Optional<Throwable> ofRead(Throwable failure) {
-        // The driver reports its own lack of memory with the SQL state of the server's.
         var cause = failure;
         for (int depth = 0; cause != null && depth < DEEPEST_CAUSE; depth++, cause = cause.getCause())
-            if (cause instanceof OutOfMemoryError) return Optional.of(cause);
-        boolean isTemporary = failure instanceof UnavailableException
-                || DatabaseOutage.isConflict(failure)
-                || DatabaseOutage.isLockTimeout(failure);
-        return isTemporary ? Optional.empty() : Optional.of(failure);
+            if (cause instanceof OutOfMemoryError || (cause instanceof SQLException e && isAboutData(e)))
+                return Optional.of(cause);
+        return Optional.empty();
+    }
+
+    /** Class XX includes damaged data. The driver reports its limit for results as a lost connection. */
+    private static boolean isAboutData(SQLException failure) {
+        return String.valueOf(failure.getSQLState()).startsWith("XX")
+                || DatabaseOutage.isUnstorable(failure)
+                || String.valueOf(failure.getMessage()).contains("maxResultBuffer");
     }
 
     /**

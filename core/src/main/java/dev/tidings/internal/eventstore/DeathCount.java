@@ -24,7 +24,10 @@ final class DeathCount {
 
     /** Returns how many attempts at this event have not ended. */
     int at(Lease lease, long position) {
-        return log.openAttempts(lease, position);
+        open = new Attempt(lease, position); // the default of the store begins one
+        int count = log.openAttempts(lease, position);
+        open = null;
+        return count;
     }
 
     void begin(Lease lease, long position) throws ShardLease.LostException {

@@ -49,7 +49,7 @@ final class EventAttempts {
         retryAt = environment.nanoTime() + delay.orElse(Duration.ZERO).toNanos();
     }
 
-    private boolean isFailing(EventRecord event) {
+    boolean isFailing(EventRecord event) {
         return event.content().id().equals(failing);
     }
 

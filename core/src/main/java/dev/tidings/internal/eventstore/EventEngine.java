@@ -28,7 +28,7 @@ public final class EventEngine {
 
     private static final Logger log = LoggerFactory.getLogger(Projection.class);
 
-    private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(1);
+    private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final EventStore events;
     private final UnitOfWork work;
@@ -155,13 +155,19 @@ public final class EventEngine {
     /**
      * Stops, and waits for the running transactions.
      *
-     * @param atMost the limit for all together. An attempt that would count as a death gets a second more
+     * @param atMost the limit for all together. An attempt that would count as a death gets two seconds more
      */
     public void close(Duration atMost) {
         stop();
         long end = environment.nanoTime() + atMost.toNanos();
         for (var runner : runners) runner.awaitEnd(until(end));
-        for (var runner : runners) runner.awaitOpenAttempt(until(end + AFTER_INTERRUPT.toNanos()));
+        awaitOpenAttempts(); // after the interrupt
+        awaitOpenAttempts(); // after the abort
+    }
+
+    private void awaitOpenAttempts() {
+        long end = environment.nanoTime() + GRACE.toNanos();
+        for (var runner : runners) runner.awaitOpenAttempt(until(end));
     }
 
     private Duration until(long nanoTime) {

@@ -139,7 +139,9 @@ final class NewEvents {
         if (died >= MOST_DEATHS)
             return park(
                     event, new IllegalStateException(MOST_DEATHS + " instances ended while they handled this event"));
-        if (!turn.admits(event.stream(), event.version(), died)) return ShardGate.WAIT;
+        // An event that only fails must not hold up the others at each attempt, until one more death would park it.
+        boolean onlyFails = attempts.isFailing(event) && died < MOST_DEATHS - 1;
+        if (!onlyFails && !turn.admits(event.stream(), event.version(), died)) return ShardGate.WAIT;
         deaths.begin(mine, event.position());
         try {
             return readAndApply(event, mine, types, began);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the skipped events of parked streams, at most one page in a batch. A stream stays parked at its next event
- * until it is up to date, so any instance can continue. For one thread.
+ * until it is up to date, so any instance can continue. For one thread, except {@link #isOpen}.
  */
 final class ParkedRetries {
 
@@ -32,6 +32,11 @@ final class ParkedRetries {
 
     /** The number of events for the next batch of the current stream. A failure lowers it. */
     private int limit = BatchSize.LARGEST;
+
+    /** So many events of the current stream are tried one by one, to find the one that gave a batch no result. */
+    private int suspects;
+
+    private volatile boolean isOpen;
 
     ParkedRetries(ShardLease lease, TimedBatches batches, ParkedStreams parked, EventLog events) {
         this.lease = lease;
@@ -56,8 +61,40 @@ final class ParkedRetries {
             return;
         }
         if (!turn.admits(stream, left.version(), known.retries())) return;
-        if (!stream.equals(current)) limit = BatchSize.LARGEST;
+        if (!stream.equals(current)) {
+            limit = BatchSize.LARGEST;
+            suspects = 0;
+        }
         current = stream;
+        if (known.retries() > 0) suspects = BatchSize.LARGEST;
+        if (suspects > 0) limit = 1;
+        isOpen = true;
+        applyBatch(left, types, position);
+        isOpen = false;
+    }
+
+    /** Returns whether the end of this process may use up a retry now. */
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    /** Leaves the open retry counted, because it has failed without a result. */
+    void leaveCounted() {
+        isOpen = false;
+    }
+
+    /** Takes back the retry that a stop has cut off, if there is one. */
+    void stopped() throws Exception {
+        var stream = current;
+        if (!isOpen || stream == null) return;
+        lease.inTransaction((batch, permit) -> permit); // fails while the batch may still commit
+        parked.read();
+        if (parked.contains(stream)) tryAgain(parked.get(stream).stream());
+    }
+
+    private void applyBatch(ParkedStream left, Set<String> types, long position) throws Exception {
+        var stream = left.stream();
+        var known = parked.get(stream);
         int most = batches.takesOneEvent() ? 1 : limit;
         lease.inTransaction((batch, permit) -> {
             parked.beginRetry(batch.connection(), stream);
@@ -72,11 +109,16 @@ final class ParkedRetries {
                 return version;
             });
             parked.progressed(known, next);
+            suspects = next.isEmpty() ? 0 : Math.max(0, suspects - 1);
             limit = next.isEmpty() ? BatchSize.LARGEST : Math.min(2 * most, BatchSize.LARGEST);
             if (next.isEmpty()) log.info("{}: {} is up to date again", lease.name(), stream);
         } catch (TimedBatches.FailedException e) {
             requireBlame(left, e);
             failed(left, e);
+        } catch (Exception | OutOfMemoryError e) {
+            var unreadable = Blame.ofRead(e);
+            if (suspects == 0 || unreadable.isEmpty()) throw e;
+            if (isStillAt(left)) park(left, unreadable.get());
         }
     }
 
@@ -88,6 +130,8 @@ final class ParkedRetries {
         int handled = batch.apply(due);
         if (handled < due.size()) return OptionalLong.of(due.get(handled).version());
         if (page.isEmpty() || page.getLast().position() > position) return OptionalLong.empty();
+        // A look at the next event could blame this one for it.
+        if (suspects > 0) return OptionalLong.of(page.getLast().version() + 1);
         // A short page is not the end of the stream, because the store limits pages in bytes.
         return events.read(batch.connection(), left.stream(), page.getLast().version(), 1).stream()
                 .filter(event -> event.position() <= position)
@@ -114,10 +158,7 @@ final class ParkedRetries {
 
     /** Parks the stream again only if its first event is the cause. Otherwise the next batch is smaller. */
     private void failed(ParkedStream left, TimedBatches.FailedException failed) throws Exception {
-        parked.read();
-        // A commit can take effect and still throw an exception.
-        if (!parked.contains(left.stream())
-                || parked.get(left.stream()).stream().version() != left.version()) return;
+        if (!isStillAt(left)) return;
         var event = failed.event();
         if (event == null ? limit == 1 : event.version() == left.version()) {
             park(left, failed.failure());
@@ -125,6 +166,13 @@ final class ParkedRetries {
         }
         limit = event == null ? 1 : Math.toIntExact(event.version() - left.version());
         tryAgain(left);
+    }
+
+    /** A commit can take effect and still throw an exception. */
+    private boolean isStillAt(ParkedStream left) {
+        parked.read();
+        return parked.contains(left.stream())
+                && parked.get(left.stream()).stream().version() == left.version();
     }
 
     /** Stores that the retry had a result, so that it does not count as one that ended the process. */

@@ -40,6 +40,7 @@ final class ProjectionRunner {
     private final ParkedStreams parked;
     private final NewEvents newEvents;
     private final ParkedRetries retries;
+    private final TimedBatches batches;
     private final DeathCount deaths;
     private final ShardGate.Turn turn;
     private final BackgroundTask task;
@@ -82,7 +83,7 @@ final class ProjectionRunner {
                 parts.environment(),
                 new FailurePauses(SHORTEST_SETBACK, LONGEST_SETBACK),
                 new Advance());
-        var batches = new TimedBatches(projection, shardLease, handlers, task::isStopping, parts);
+        this.batches = new TimedBatches(projection, shardLease, handlers, task::isStopping, parts);
         this.newEvents = new NewEvents(settings.retry(), shardLease, batches, parked, parts);
         this.retries = new ParkedRetries(shardLease, batches, parked, parts.events());
         this.deaths = newEvents.deaths();
@@ -103,6 +104,7 @@ final class ProjectionRunner {
         /** Reads the position again, because a commit without an answer may have taken effect. */
         @Override
         public void failed() {
+            retries.leaveCounted();
             shardLease.forgetAll();
         }
 
@@ -112,10 +114,15 @@ final class ProjectionRunner {
          */
         @Override
         public void end(boolean interrupted) {
-            if (deaths.isOpen()) {
-                shardLease.giveBack();
+            Thread.interrupted(); // an interrupted virtual thread cannot use a socket
+            try {
                 deaths.survived();
-            } else if (!interrupted) shardLease.end();
+                retries.stopped();
+            } catch (Exception e) {
+                log.warn("{}: this stop may count as a crash: {}", shardLease.name(), e.toString());
+            }
+            if (deaths.isOpen()) shardLease.giveBack();
+            else if (!interrupted) shardLease.end();
         }
     }
 
@@ -144,16 +151,25 @@ final class ProjectionRunner {
     /** Waits for the running transaction, then interrupts it. */
     void awaitEnd(Duration atMost) {
         try {
-            if (!task.awaitEnd(atMost)) task.interrupt();
+            if (task.awaitEnd(atMost)) return;
+            log.warn("{}: still works after the drain timeout, and is interrupted", shardLease.name());
+            task.interrupt();
         } catch (InterruptedException e) {
             task.interrupt();
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Waits until an interrupted attempt is taken back, so that this stop does not count as a death. */
+    /**
+     * Waits until an interrupted attempt is taken back, so that this stop does not count as a death. Then aborts its
+     * transaction.
+     */
     void awaitOpenAttempt(Duration atMost) {
-        if (deaths.isOpen()) awaitEnd(atMost);
+        try {
+            if ((deaths.isOpen() || retries.isOpen()) && !task.awaitEnd(atMost)) batches.abort();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Looks for events soon, because this instance is about to commit some. */
@@ -176,6 +192,7 @@ final class ProjectionRunner {
             return applyBatch(mine);
         } catch (ShardLease.LostException e) {
             log.info("{}: another instance has taken over", shardLease.name());
+            retries.leaveCounted();
             shardLease.forget();
             return BETWEEN_CLAIMS;
         } finally {

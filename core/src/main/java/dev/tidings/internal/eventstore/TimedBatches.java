@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the transactions in which a shard calls handlers, and bounds their time. A batch takes no further event after a
- * second, and a handler that does not return is left behind. For one thread.
+ * second, and a handler that does not return is left behind. For one thread, except {@link #abort}.
  */
 final class TimedBatches {
 
@@ -39,6 +39,7 @@ final class TimedBatches {
     private final Environment environment;
     private final Duration timeout;
     private final HandlerCalls calls;
+    private volatile @Nullable HandlerCall latest;
 
     TimedBatches(
             Projection projection,
@@ -131,6 +132,12 @@ final class TimedBatches {
         }
     }
 
+    /** Ends the transaction under way, because a statement ignores interrupts. Does not wait for the database. */
+    void abort() {
+        var call = latest;
+        if (call != null) environment.start("tidings-abort", call::abort);
+    }
+
     private <R> R intercepted(HandlerCall call, Trace trace, EventRecord event, Work<R> work) throws Exception {
         trace.hasEvents = true;
         trace.event = event;
@@ -145,6 +152,7 @@ final class TimedBatches {
     /** The failure of a commit may quote the personal data of an event, so the keys are noted until it has ended. */
     private <R> R inTransaction(HandlerCall call, Trace trace, @Nullable Preparation prepared, Work<R> work)
             throws Exception {
+        latest = call;
         return new UsedKeys()
                 .during(() -> lease.inTransaction(
                         call.unitOfWork(),

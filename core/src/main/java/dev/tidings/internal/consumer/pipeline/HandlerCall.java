@@ -189,4 +189,9 @@ public final class HandlerCall {
             });
         }
     }
+
+    /** Ends the statement and the transaction of a handler with a timeout, but no commit. Any thread may call this. */
+    public void abort() {
+        if (clock != null) clock.abortConnection();
+    }
 }

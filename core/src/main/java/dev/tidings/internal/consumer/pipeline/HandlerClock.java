@@ -149,4 +149,13 @@ final class HandlerClock {
             lock.unlock();
         }
     }
+
+    void abortConnection() {
+        lock.lock();
+        try {
+            if (taken != null) taken.abort();
+        } finally {
+            lock.unlock();
+        }
+    }
 }

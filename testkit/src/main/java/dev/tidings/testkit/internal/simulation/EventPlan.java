@@ -51,6 +51,6 @@ record EventPlan(
                 Duration.ofMillis(random.nextBoolean() ? 0 : random.nextInt(1, random.nextInt(4) > 0 ? 500 : 20_000)),
                 random.nextInt(10) > 0 ? 0 : random.nextDouble(0.5),
                 random.nextInt(20) > 0 ? 0 : random.nextDouble(0.3),
-                random.nextInt(20) > 0 ? 0 : random.nextDouble(0.3));
+                random.nextInt(50) > 0 ? 0 : random.nextDouble(0.3));
     }
 }

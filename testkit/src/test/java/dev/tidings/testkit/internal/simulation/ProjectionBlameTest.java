@@ -42,6 +42,7 @@ class ProjectionBlameTest {
     private final Map<String, Handling> handlings = new HashMap<>();
     private final List<String> begun = new ArrayList<>();
     private int deaths;
+    private long deadlyVersion;
 
     private interface Handling {
         void on(Instance self) throws Exception;
@@ -73,6 +74,7 @@ class ProjectionBlameTest {
                     var door = event.data().door();
                     if (!door.startsWith(name)) return;
                     begun.add(door);
+                    if (event.version() == deadlyVersion) die(self);
                     handlings.getOrDefault(door, any -> {}).on(self);
                     tx.publish(new DoorOpened(door, 1));
                 });
@@ -121,7 +123,7 @@ class ProjectionBlameTest {
 
     private void untilNextAttempt() {
         int before = begun.size();
-        stage.until(() -> begun.size() > before || !parked().isEmpty());
+        stage.until(() -> begun.size() > before || !parked().stream().allMatch(ParkedStream::isRetryRequested));
     }
 
     /** Appends a slow event, and kills the process so often while it is handled. */
@@ -249,10 +251,11 @@ class ProjectionBlameTest {
         untilNextAttempt();
         begun.clear();
 
-        append("b-quick");
-        stage.until(() -> !opened().isEmpty());
+        handlings.put("b-slow", ProjectionBlameTest::beSlow);
+        append("b-slow", "b-slow", "b-slow");
+        stage.until(() -> opened().size() == 3);
 
-        assertThat(begun).containsExactly("b-quick");
+        assertThat(begun).containsOnlyOnce("a-slow");
     }
 
     private void atReadOfHugeEvents(Runnable mishap) {
@@ -306,6 +309,43 @@ class ProjectionBlameTest {
         stage.passes(A_WHILE);
 
         stage.atRead(event -> {});
+
+        assertSlowEventIsHandled();
+    }
+
+    @Test
+    void a_statement_timeout_at_the_read_of_an_event_parks_nothing() {
+        killAtSlowEvent(1);
+        stage.refuse("EventLog.next", "57014");
+        stage.passes(A_WHILE);
+
+        stage.heal();
+
+        assertSlowEventIsHandled();
+    }
+
+    @Test
+    void a_retry_parks_its_stream_at_the_event_that_ends_the_process() {
+        parkByFailures("a-long", "a-long", "a-long", "a-long");
+        deadlyVersion = 3;
+
+        retry("a-long", self -> {});
+        untilAllRests();
+
+        assertThat(parked()).extracting(ParkedStream::version).containsExactly(3L);
+        assertThat(opened()).hasSize(2);
+        assertThat(deaths).isEqualTo(1 + 3);
+    }
+
+    @Test
+    void stops_that_interrupt_a_retry_do_not_use_it_up() {
+        parkByFailures("a-slow");
+        retry("a-slow", ProjectionBlameTest::beSlow);
+
+        for (int i = 0; i < RESTARTS; i++) {
+            untilNextAttempt();
+            restart(instance);
+        }
 
         assertSlowEventIsHandled();
     }
