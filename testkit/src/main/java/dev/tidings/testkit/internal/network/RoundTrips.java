@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.SocketFactory;
 
-/** Sockets for the driver that note each wait for an answer, with the name of the waiting thread. */
+/** Sockets for the driver that note each request after an answer, with the name of its thread. */
 public final class RoundTrips extends SocketFactory {
 
     private static final Queue<String> THREADS = new ConcurrentLinkedQueue<>();
@@ -75,6 +75,8 @@ public final class RoundTrips extends SocketFactory {
             return new FilterOutputStream(super.getOutputStream()) {
                 @Override
                 public void write(byte[] bytes, int offset, int length) throws IOException {
+                    // Before the request leaves, because a test may see its effect before this thread reads the answer.
+                    if (!hasAsked) THREADS.add(Thread.currentThread().getName());
                     hasAsked = true;
                     out.write(bytes, offset, length);
                 }
@@ -86,7 +88,6 @@ public final class RoundTrips extends SocketFactory {
             return new FilterInputStream(super.getInputStream()) {
                 @Override
                 public int read(byte[] bytes, int offset, int length) throws IOException {
-                    if (hasAsked) THREADS.add(Thread.currentThread().getName());
                     hasAsked = false;
                     return in.read(bytes, offset, length);
                 }
