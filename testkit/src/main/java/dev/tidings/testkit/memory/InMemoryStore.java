@@ -184,7 +184,7 @@ public final class InMemoryStore implements Store, StoreFixture {
 
     @Override
     public Projections projections() {
-        return projections;
+        return projections.view();
     }
 
     @Override

@@ -1,13 +1,9 @@
 package dev.tidings.testkit.memory;
 
-import static java.util.Comparator.comparing;
-
 import dev.tidings.ConfigurationException;
 import dev.tidings.eventstore.ParkedStream;
-import dev.tidings.eventstore.ProjectionStatus;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.eventstore.SwitchResult;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.ProjectionLog;
@@ -26,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Projections in memory. Guarded by the database. */
-final class MemoryProjections implements ProjectionLog, Projections {
+final class MemoryProjections implements ProjectionLog {
 
     private static final Duration SHORTEST_PRESENCE = Duration.ofSeconds(6);
 
@@ -85,7 +81,7 @@ final class MemoryProjections implements ProjectionLog, Projections {
         }
     }
 
-    private <R extends @Nullable Object> R guarded(Supplier<R> work) {
+    <R extends @Nullable Object> R guarded(Supplier<R> work) {
         database.lock();
         try {
             return work.get();
@@ -290,10 +286,6 @@ final class MemoryProjections implements ProjectionLog, Projections {
         });
     }
 
-    private static List<ParkedStream> sorted(Stream<ParkedStream> parked) {
-        return parked.sorted(comparing(each -> each.stream().toString())).toList();
-    }
-
     @Override
     public List<Parked> parked(Shard shard) {
         return guarded(() -> List.copyOf(row(shard).parked.values()));
@@ -309,52 +301,6 @@ final class MemoryProjections implements ProjectionLog, Projections {
             var left = row.parked.get(stream);
             return row.position >= position && (left == null || left.stream().version() > version);
         });
-    }
-
-    @Override
-    public boolean retry(String projection, StreamId stream) {
-        return guarded(() -> {
-            var entry = entries.get(projection);
-            if (entry == null) return false;
-            boolean isParked = false;
-            for (var row : entry.shards)
-                isParked |= row.parked.computeIfPresent(
-                                stream, (id, left) -> new Parked(requested(left.stream()), left.awaited(), 0))
-                        != null;
-            return isParked;
-        });
-    }
-
-    private static ParkedStream requested(ParkedStream left) {
-        return new ParkedStream(left.stream(), left.version(), left.why(), true);
-    }
-
-    @Override
-    public List<ProjectionStatus> list() {
-        return guarded(() -> {
-            var all = new ArrayList<ProjectionStatus>();
-            entries.forEach((name, entry) -> {
-                if (!entry.isRetired)
-                    all.add(new ProjectionStatus(
-                            name, entry.isLive, events.lastPosition(), shards(entry), sorted(entry.parked())));
-            });
-            return all;
-        });
-    }
-
-    private List<ProjectionStatus.Shard> shards(Entry entry) {
-        var now = database.now();
-        var shards = new ArrayList<ProjectionStatus.Shard>();
-        for (var row : entry.shards) {
-            var missing =
-                    events.timesAfter(row.position, event -> true).findFirst().orElse(null);
-            shards.add(new ProjectionStatus.Shard(
-                    shards.size(),
-                    row.position,
-                    missing == null || missing.isAfter(now) ? Duration.ZERO : Duration.between(missing, now),
-                    row.expiresAt.isAfter(now) ? row.owner : null));
-        }
-        return shards;
     }
 
     Stream<MemoryBacklogs.Waiting> waiting() {
@@ -378,20 +324,7 @@ final class MemoryProjections implements ProjectionLog, Projections {
                 && known.getLast().contains(event.content().type());
     }
 
-    @Override
-    public SwitchResult switchTo(String projection, Differences differences, Duration atMost) {
-        return new MemorySwitch(database, events, entries, projection).run(atMost);
-    }
-
-    @Override
-    public boolean retire(String projection) {
-        return guarded(() -> {
-            var entry = entries.get(projection);
-            var now = database.now();
-            if (entry == null || entry.isRetired || entry.shards.stream().anyMatch(row -> row.expiresAt.isAfter(now)))
-                return false;
-            entry.isRetired = true;
-            return true;
-        });
+    Projections view() {
+        return new MemoryProjectionView(database, events, this, entries);
     }
 }
