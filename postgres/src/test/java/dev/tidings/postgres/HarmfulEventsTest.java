@@ -5,38 +5,23 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.tidings.Backoff;
 import dev.tidings.Tidings;
-import dev.tidings.UnconfirmedException;
-import dev.tidings.eventstore.EventHandler;
-import dev.tidings.eventstore.ExpectedVersion;
-import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.json.CloudEventsJson;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.testkit.ForwardingStore;
 import dev.tidings.testkit.internal.process.Watchdog;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Events that a projection cannot read, and the count of deaths, with the real driver and server (H47). */
-class HarmfulEventsTest {
+/** Events that a projection cannot read, with the real driver and server (H47). */
+class HarmfulEventsTest extends ThreeMoves {
 
     /** An append refuses so much data, but an import with SQL does not. */
     private static final String ENLARGE_PIANO =
@@ -50,26 +35,6 @@ class HarmfulEventsTest {
             execute (select format('select heap_force_kill(%1$L, array(select ctid from %1$s))', reltoastrelid::regclass)
                        from pg_class where oid = 'tidings.event'::regclass);
         end $$""";
-
-    @RegisterExtension
-    final World world = new World();
-
-    private void appendEvents(PostgresStore store) {
-        var tidings = world.start(application -> application.store(store).types(Moved.class));
-        for (var thing : List.of("chair", "piano", "table"))
-            tidings.inTransaction(tx -> tidings.events()
-                    .append(tx, StreamId.of("thing", thing), ExpectedVersion.any(), List.of(new Moved(thing, 1))));
-        tidings.close();
-    }
-
-    private static Projection moves(EventHandler<Moved> handler) {
-        return Projection.named("moves").retry(Backoff.none()).on(Moved.class, handler);
-    }
-
-    private boolean hasPassedAll() {
-        return world.count("""
-            select count(*) from {schema}.event_projection where position >= (select max(position) from {schema}.event)""") == 1;
-    }
 
     /** Only a superuser may damage a table, so this test has a server of its own. */
     @Tag("faults")
@@ -116,72 +81,6 @@ class HarmfulEventsTest {
                 .singleElement()
                 .asString()
                 .contains("maxResultBuffer");
-    }
-
-    /** The store of a release has neither {@code peek} nor {@code openAttempts}. */
-    @Test
-    void lost_answers_are_no_deaths_in_a_store_with_the_default_methods() throws Exception {
-        leaveEventsOfDeadOwner();
-        var answersToLose = new AtomicInteger(6);
-        var store = new ForwardingStore(world.store()) {
-            @Override
-            public EventLog events() {
-                return withDefaults(EventLog.class, super.events(), answersToLose);
-            }
-
-            @Override
-            public ProjectionLog projectionLog() {
-                return withDefaults(ProjectionLog.class, super.projectionLog(), answersToLose);
-            }
-        };
-
-        world.start(application -> application.store(store).project(moves((event, tx) -> {})));
-        await().until(this::hasPassedAll);
-
-        assertThat(answersToLose).hasNegativeValue();
-        assertThat(world.texts("select why from {schema}.event_parked")).isEmpty();
-    }
-
-    private static <T> T withDefaults(Class<T> port, T real, AtomicInteger answersToLose) {
-        return port.cast(
-                Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, values) -> {
-                    if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, values);
-                    var answer = method.invoke(real, values);
-                    if (method.getName().equals("beginAttempt") && answersToLose.getAndDecrement() > 0)
-                        throw new UnconfirmedException("no answer", null);
-                    return answer;
-                }));
-    }
-
-    private void leaveEventsOfDeadOwner() throws Exception {
-        appendEvents(world.store());
-        try (var first = world.start(application -> application.project(moves((event, tx) -> {})))) {
-            await().until(() -> first.events().projections().list().size() == 1 && hasPassedAll());
-        }
-        world.execute("update {schema}.event_projection set position = 0, owner = 'dead', expires_at = now()");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"select 1", "select pg_sleep(3600)"})
-    void a_stop_that_cuts_off_a_handler_is_no_death(String sql) throws Exception {
-        leaveEventsOfDeadOwner();
-        var begun = new CountDownLatch(1);
-        var second = world.start(application -> application
-                .drainTimeout(Duration.ofMillis(1))
-                .project(moves((event, tx) -> {
-                    try (var statement = tx.connection().createStatement()) {
-                        begun.countDown();
-                        statement.execute(sql);
-                    }
-                    new CountDownLatch(1).await();
-                })));
-        await().until(() -> begun.getCount() == 0);
-        var attempts = "select attempts::bigint from {schema}.event_projection";
-        assertThat(world.count(attempts)).isEqualTo(1);
-
-        second.close();
-
-        await().until(() -> world.count(attempts) == 0);
     }
 
     @Tag("faults")

@@ -87,7 +87,7 @@ final class ParkedRetries {
     void stopped() throws Exception {
         var stream = current;
         if (!isOpen || stream == null) return;
-        lease.inTransaction((batch, permit) -> permit); // fails while the batch may still commit
+        lease.awaitUnlocked(); // until then, the batch may still commit
         parked.read();
         if (parked.contains(stream)) tryAgain(parked.get(stream).stream());
     }

@@ -13,6 +13,7 @@ import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ final class ShardLease {
 
     /** {@link ProjectionLog#hold} allows a transaction to be silent for so many leases. */
     private static final int SILENT_LEASES = 6;
+
+    private static final Duration UNTIL_UNLOCKED = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(10);
 
     private final Registration registration;
     private final Shard shard;
@@ -163,6 +167,24 @@ final class ShardLease {
     /** The transaction that stores this position has committed. */
     void stored(long position) {
         savedPosition = position;
+    }
+
+    /**
+     * Waits until the database has ended a transaction that this instance has aborted.
+     *
+     * @throws LostException after a second, because a locked shard looks like a lost one
+     */
+    void awaitUnlocked() throws Exception {
+        long end = environment.nanoTime() + UNTIL_UNLOCKED.toNanos();
+        while (true) {
+            try {
+                inTransaction((batch, permit) -> permit);
+                return;
+            } catch (LostException e) {
+                if (environment.nanoTime() - end >= 0) throw e;
+                environment.await(new CountDownLatch(1), BETWEEN_TRIES);
+            }
+        }
     }
 
     <R> R inTransaction(Work<R> work) throws Exception {
