@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  *   {@code <seconds> <per second> <writers> <events> <streams>}; {@code append} also works while it consumes
  * </ul>
  *
- * The answer to each command except {@code consume} and {@code restart} is a line of JSON.
+ * The answer to each command except {@code consume} is a line of JSON.
  */
 final class Worker {
 
@@ -110,10 +110,7 @@ final class Worker {
                 append(command.split(" ", -1));
                 return;
             }
-            if (command.equals("restart")) {
-                tally.restart();
-                return;
-            }
+            if (command.equals("restart")) tally.restart();
             if (command.equals("vitals")) {
                 answer(answers, Vitals.now());
                 return;

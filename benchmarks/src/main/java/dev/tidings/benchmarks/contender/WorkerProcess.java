@@ -132,6 +132,7 @@ public final class WorkerProcess implements AutoCloseable {
     /** Starts the count again without a pause in the work. */
     public void restart() {
         tell("restart");
+        answer(Measurement.class); // otherwise a late restart would forget messages of the next turn
     }
 
     /** Returns the measurement when the worker has handled this many messages; it continues to consume. */

@@ -136,7 +136,8 @@ public final class HeldSnapshot implements Scenario {
         private Measurement complete(Measurement burst) throws Exception {
             stage.purge();
             if (burst.messages() != BURST)
-                throw new BenchException("of " + BURST + " rows " + burst.messages() + " went.");
+                throw new BenchException("of " + BURST + " rows " + burst.messages() + " went, and "
+ + database.text("select count(*) from tidings.outbox") + " are left.");
             return burst;
         }
     }
