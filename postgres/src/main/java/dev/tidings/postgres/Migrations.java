@@ -39,7 +39,8 @@ public final class Migrations {
             "V17__bounded_work.sql",
             "V18__recurrence.sql",
             "V19__operations.sql",
-            "V20__less_work.sql");
+            "V20__less_work.sql",
+            "V21__stale_statistics.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

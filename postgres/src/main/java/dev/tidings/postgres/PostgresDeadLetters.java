@@ -66,7 +66,7 @@ final class PostgresDeadLetters implements DeadLetterRecords {
     private static final String DISCARD = """
         update {schema}.unhandled
            set state = 'DISCARDED', discarded_at = clock_timestamp(), discard_reason = ?
-         where id in (select id from {schema}.unhandled where id = any(?) and state = 'DEAD' order by id for update)
+         where id = any(array(select id from {schema}.unhandled where id = any(?) and state = 'DEAD' order by id for update))
            and state = 'DEAD'""";
 
     private static final String DISCARD_BLOCKING = "select {schema}.unhandled_discard(?, ?)";
