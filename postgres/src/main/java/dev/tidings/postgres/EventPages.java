@@ -9,6 +9,7 @@ import dev.tidings.spi.store.EventLog.EventRecord;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ final class EventPages {
     /** @param shared gives one object for equal names. Another thread handles the page, and has less memory to fetch */
     private static EventRecord event(ResultSet row, String data, UnaryOperator<String> shared) throws SQLException {
         int i = 0;
-        var stream = new StreamId(row.getString(++i), row.getString(++i));
+        var stream = stream(row, row.getString(++i), row.getString(++i));
         long version = row.getLong(++i);
         long position = row.getLong(++i);
         var content = new EventContent(
@@ -137,5 +138,16 @@ final class EventPages {
                 row.getString(++i),
                 data);
         return new EventRecord(stream, version, position, content);
+    }
+
+    private static StreamId stream(ResultSet row, String type, String id) throws SQLException {
+        try {
+            return new StreamId(type, id);
+        } catch (IllegalArgumentException e) {
+            throw new SQLDataException(
+                    "Repair the stream of the event at position " + row.getLong("position") + ". " + e.getMessage(),
+                    "22000",
+                    e);
+        }
     }
 }

@@ -40,7 +40,7 @@ public final class Migrations {
             "V18__recurrence.sql",
             "V19__operations.sql",
             "V20__less_work.sql",
-            "V21__stale_statistics.sql");
+            "V21__short_statements.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -4,21 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.UnconfirmedException;
-import dev.tidings.eventstore.StreamId;
-import dev.tidings.spi.store.EventLog;
-import dev.tidings.spi.store.ProjectionLog;
-import dev.tidings.spi.store.Store;
-import dev.tidings.testkit.ForwardingStore;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stops and lost answers do not count as deaths of a projection, with the real driver and server (H47). */
 class DeathCountTest extends ThreeMoves {
@@ -43,34 +34,6 @@ class DeathCountTest extends ThreeMoves {
         assertThat(world.texts("select why from {schema}.event_parked")).isEmpty();
     }
 
-    private interface AfterCall {
-        void on(String method, @Nullable Object answer) throws SQLException;
-    }
-
-    private Store storeWith(AfterCall after) {
-        return new ForwardingStore(world.store()) {
-            @Override
-            public EventLog events() {
-                return withDefaults(EventLog.class, super.events(), after);
-            }
-
-            @Override
-            public ProjectionLog projectionLog() {
-                return withDefaults(ProjectionLog.class, super.projectionLog(), after);
-            }
-        };
-    }
-
-    private static <T> T withDefaults(Class<T> port, T real, AfterCall after) {
-        return port.cast(
-                Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, values) -> {
-                    if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, values);
-                    var answer = method.invoke(real, values);
-                    after.on(method.getName(), answer);
-                    return answer;
-                }));
-    }
-
     private void leaveEventsOfDeadOwner() throws Exception {
         appendEvents(world.store());
         try (var first = world.start(application -> application.project(moves((event, tx) -> {})))) {
@@ -80,8 +43,8 @@ class DeathCountTest extends ThreeMoves {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"select 1", "select pg_sleep(3600)"})
-    void a_stop_that_cuts_off_a_handler_is_no_death(String sql) throws Exception {
+    @CsvSource({"select 1, false", "select pg_sleep(3600), false", "select pg_sleep(3600), true"})
+    void a_stop_that_cuts_off_a_handler_is_no_death(String sql, boolean isInterrupted) throws Exception {
         leaveEventsOfDeadOwner();
         var begun = new CountDownLatch(1);
         var second = world.start(application -> application
@@ -97,8 +60,10 @@ class DeathCountTest extends ThreeMoves {
         var attempts = "select attempts::bigint from {schema}.event_projection";
         assertThat(world.count(attempts)).isEqualTo(1);
 
+        if (isInterrupted) Thread.currentThread().interrupt();
         second.close();
 
+        assertThat(Thread.interrupted()).isEqualTo(isInterrupted);
         await().until(() -> world.count(attempts) == 0);
     }
 
@@ -106,12 +71,7 @@ class DeathCountTest extends ThreeMoves {
     @Test
     void a_stop_during_a_statement_uses_up_no_retry() throws Exception {
         appendEvents(world.store());
-        try (var first = world.start(application -> application.project(moves((event, tx) -> {
-            throw new IllegalStateException("jammed");
-        })))) {
-            await().until(() -> first.events().projections().list().size() == 1 && hasPassedAll());
-        }
-        world.store().projections().retry("moves", StreamId.of("thing", "piano"));
+        parkAllAndRetryPiano();
         try (var locker = world.dataSource().getConnection();
                 var lock = locker.createStatement()) {
             locker.setAutoCommit(false);
@@ -124,6 +84,7 @@ class DeathCountTest extends ThreeMoves {
                     .drainTimeout(Duration.ofMillis(1))
                     .project(moves((event, tx) -> {
                         try (var statement = tx.connection().createStatement()) {
+                            statement.execute("set local client_connection_check_interval = 0");
                             statement.execute(WAIT_DESPITE_CANCEL.replace("{schema}", world.schema()));
                         }
                     })));

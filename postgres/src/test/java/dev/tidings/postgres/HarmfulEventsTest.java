@@ -1,18 +1,25 @@
 package dev.tidings.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.StoreException;
 import dev.tidings.Tidings;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.spi.store.EventLog;
+import dev.tidings.spi.store.ProjectionLog.Shard;
 import dev.tidings.testkit.internal.process.Watchdog;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Events that a projection cannot read, with the real driver and server (H47). */
+/** Events that could block a projection, with the real driver and server (H47). */
 class HarmfulEventsTest extends ThreeMoves {
 
     /** An append refuses so much data, but an import with SQL does not. */
@@ -81,6 +88,73 @@ class HarmfulEventsTest extends ThreeMoves {
                 .singleElement()
                 .asString()
                 .contains("maxResultBuffer");
+    }
+
+    @Test
+    void a_retry_does_not_blame_the_last_event_of_a_page_for_the_next_one() throws Exception {
+        appendEvents(world.store());
+        world.execute("update {schema}.event set data = data || repeat(' ', " + EventLog.PAGE_BYTES
+                + ") where stream_id = 'piano'");
+        appendEvents(world.store());
+        parkAllAndRetryPiano();
+        var store = storeWith((method, answer) -> {
+            if (answer instanceof List<?> page
+                    && page.stream()
+                            .anyMatch(each -> each instanceof EventLog.EventRecord event && event.version() == 2))
+                throw new StoreException("the database refused a query", new SQLException("missing chunk", "XX001"));
+        });
+
+        world.start(application -> application.store(store).project(moves((event, tx) -> {})));
+        await().until(() -> world.count("select count(*) from {schema}.event_parked where is_wanted") == 0);
+
+        assertThat(world.text("select version || ': ' || why from {schema}.event_parked where stream_id = 'piano'"))
+                .startsWith("2: ")
+                .contains("missing chunk");
+    }
+
+    @Test
+    void a_row_without_a_valid_stream_is_named_and_waits_for_its_repair() throws Exception {
+        appendEvents(world.store());
+        long position =
+                world.count("update {schema}.event set stream_id = '' where stream_id = 'piano' returning position");
+        var types = Set.copyOf(world.texts("select type from {schema}.event"));
+        assertThatThrownBy(() -> world.store().events().next(0, types, new Shard("moves", 0, 1), 10))
+                .hasMessageContainingAll("position " + position, "1 to 255 characters");
+        var seen = new CopyOnWriteArrayList<String>();
+        world.start(application ->
+                application.project(moves((event, tx) -> seen.add(event.data().thing()))));
+        await().until(() -> seen.contains("chair"));
+
+        world.execute("update {schema}.event set stream_id = 'piano' where stream_id = ''");
+        await().until(this::hasPassedAll);
+
+        assertThat(seen).containsExactly("chair", "piano", "table");
+    }
+
+    /** A pool that closes drops its sockets, as a process does that ends. */
+    @Test
+    void the_statement_of_an_instance_that_has_ended_does_not_keep_the_shard() {
+        appendEvents(world.store());
+        var pool = world.pool(settings -> {});
+        var endless = "select pg_sleep(3600) as " + world.schema();
+        world.start(application -> application
+                .store(PostgresStore.of(pool, world.schema()))
+                .project(moves((event, tx) -> {
+                            try (var statement = tx.connection().createStatement()) {
+                                statement.execute(endless);
+                            }
+                        })
+                        .lease(Duration.ofSeconds(1))));
+        await().until(() -> world.texts("select query from pg_stat_activity where wait_event = 'PgSleep'")
+                .contains(endless));
+        var seen = new CopyOnWriteArrayList<String>();
+
+        pool.close();
+        world.start(application ->
+                application.project(moves((event, tx) -> seen.add(event.data().thing()))));
+        await().until(this::hasPassedAll);
+
+        assertThat(seen).containsExactly("chair", "piano", "table");
     }
 
     @Tag("faults")

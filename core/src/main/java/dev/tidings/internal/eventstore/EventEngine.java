@@ -155,14 +155,17 @@ public final class EventEngine {
     /**
      * Stops, and waits for the running transactions.
      *
-     * @param atMost the limit for all together. An attempt that would count as a death gets two seconds more
+     * @param atMost the limit for all together. An attempt that would count as a death gets two seconds more, even if
+     *     this thread is interrupted
      */
     public void close(Duration atMost) {
         stop();
         long end = environment.nanoTime() + atMost.toNanos();
         for (var runner : runners) runner.awaitEnd(until(end));
+        boolean wasInterrupted = Thread.interrupted();
         awaitOpenAttempts(); // after the interrupt
         awaitOpenAttempts(); // after the abort
+        if (wasInterrupted) Thread.currentThread().interrupt();
     }
 
     private void awaitOpenAttempts() {

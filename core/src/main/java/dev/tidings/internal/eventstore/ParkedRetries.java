@@ -160,11 +160,12 @@ final class ParkedRetries {
     private void failed(ParkedStream left, TimedBatches.FailedException failed) throws Exception {
         if (!isStillAt(left)) return;
         var event = failed.event();
-        if (event == null ? limit == 1 : event.version() == left.version()) {
+        if (event == null ? suspects > 0 : event.version() == left.version()) {
             park(left, failed.failure());
             return;
         }
-        limit = event == null ? 1 : Math.toIntExact(event.version() - left.version());
+        if (event == null) suspects = BatchSize.LARGEST;
+        else limit = Math.toIntExact(event.version() - left.version());
         tryAgain(left);
     }
 

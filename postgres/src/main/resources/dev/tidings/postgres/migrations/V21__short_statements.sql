@@ -1,4 +1,4 @@
--- The relay changes rows by their keys, whatever the statistics say.
+-- The relay changes rows by their keys, whatever the statistics say. A projection's statement ends with its client.
 --
 -- An outbox is often empty when it is analyzed. For a join on "o.lane = d.lane", the planner may then read the whole
 -- primary key, and compare each row of a later backlog with each row of the batch. It considers that scan only because
@@ -141,6 +141,42 @@ begin
     if given_up_lanes is not null then
         perform outbox_free(given_up_lanes, subjects, obstacles);
     end if;
+end $$;
+
+-- Locks a shard for a batch. No row if another owner has it, if a transaction or a comparison has locked it, or if the
+-- projection has a newer definition. PostgreSQL ends the session if the client is silent for too long, and a statement
+-- if it waits for a lock for too long. The lock timeout is below the statement timeout, so that the error names the
+-- lock. Shorter limits of the server stay.
+--
+-- During a statement, PostgreSQL notices a closed connection only if it checks. Otherwise the statement of a process
+-- that has ended would keep the shard.
+create or replace function event_projection_hold(of_name text, of_shard int, of_epoch bigint, of_definition int, silence interval)
+    returns table ("position" bigint, is_live boolean, halts_at bigint) language plpgsql volatile set search_path from current as $$
+#variable_conflict use_column
+declare
+    statements constant interval := nullif(current_setting('statement_timeout')::interval, interval '0');
+    most interval := silence;
+    name text;
+begin
+    foreach name in array array['idle_in_transaction_session_timeout', 'lock_timeout'] loop
+        if current_setting(name)::interval not between interval '1 millisecond' and most then
+            perform set_config(name, ceil(extract(epoch from most) * 1000)::bigint::text, true);
+        end if;
+        most := least(silence, statements * 0.8);
+    end loop;
+    if current_setting('client_connection_check_interval') = '0' then
+        begin
+            perform set_config('client_connection_check_interval', '1s', true);
+        exception when invalid_parameter_value then
+            null; -- a server on Windows cannot check
+        end;
+    end if;
+    return query
+    select p.position, p.is_live, case when p.halts_until > clock_timestamp() then p.halts_at end
+      from event_projection p
+     where p.name = of_name and p.shard = of_shard and p.epoch = of_epoch
+       and of_definition = (select max(d.number) from event_definition d where d.projection = of_name)
+       for update of p skip locked;
 end $$;
 
 create or replace function store_version() returns int language sql immutable as 'select 21';
