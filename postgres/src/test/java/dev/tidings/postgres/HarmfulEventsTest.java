@@ -132,12 +132,14 @@ class HarmfulEventsTest extends ThreeMoves {
     }
 
     /** A pool that closes drops its sockets, as a process does that ends. */
-    @Test
-    void the_statement_of_an_instance_that_has_ended_does_not_keep_the_shard() {
+    @ParameterizedTest
+    @CsvSource({"pool", "Tidings"})
+    void the_statement_of_an_instance_that_has_ended_does_not_keep_the_shard(String closed) {
         appendEvents(world.store());
         var pool = world.pool(settings -> {});
         var endless = "select pg_sleep(3600) as " + world.schema();
-        world.start(application -> application
+        var first = world.start(application -> application
+                .drainTimeout(Duration.ofMillis(1))
                 .store(PostgresStore.of(pool, world.schema()))
                 .project(moves((event, tx) -> {
                             try (var statement = tx.connection().createStatement()) {
@@ -149,7 +151,8 @@ class HarmfulEventsTest extends ThreeMoves {
                 .contains(endless));
         var seen = new CopyOnWriteArrayList<String>();
 
-        pool.close();
+        if (closed.equals("pool")) pool.close();
+        else first.close();
         world.start(application ->
                 application.project(moves((event, tx) -> seen.add(event.data().thing()))));
         await().until(this::hasPassedAll);

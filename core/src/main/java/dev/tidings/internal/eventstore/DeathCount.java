@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the instances that ended while they read or handled an event. An attempt counts from its start, until an
- * instance that has survived it takes it back. For one thread, except {@link #isOpen}.
+ * instance that has survived it takes it back. For one thread.
  *
  * <p>A call without an answer may or may not have taken effect. Then the count becomes too low rather than too high: a
  * harmful event may cost one more instance for each such call.
@@ -16,7 +16,7 @@ final class DeathCount {
     private record Attempt(Lease lease, long position) {}
 
     private final ProjectionLog log;
-    private volatile @Nullable Attempt open;
+    private @Nullable Attempt open;
 
     DeathCount(ProjectionLog log) {
         this.log = log;

@@ -155,22 +155,22 @@ public final class EventEngine {
     /**
      * Stops, and waits for the running transactions.
      *
-     * @param atMost the limit for all together. An attempt that would count as a death gets two seconds more, even if
-     *     this thread is interrupted
+     * @param atMost the limit for all together. A batch that outlasts it gets two seconds more, even if this thread is
+     *     interrupted
      */
     public void close(Duration atMost) {
         stop();
         long end = environment.nanoTime() + atMost.toNanos();
         for (var runner : runners) runner.awaitEnd(until(end));
         boolean wasInterrupted = Thread.interrupted();
-        awaitOpenAttempts(); // after the interrupt
-        awaitOpenAttempts(); // after the abort
+        awaitGrace(); // after the interrupt
+        awaitGrace(); // after the abort
         if (wasInterrupted) Thread.currentThread().interrupt();
     }
 
-    private void awaitOpenAttempts() {
+    private void awaitGrace() {
         long end = environment.nanoTime() + GRACE.toNanos();
-        for (var runner : runners) runner.awaitOpenAttempt(until(end));
+        for (var runner : runners) runner.abortAfter(until(end));
     }
 
     private Duration until(long nanoTime) {

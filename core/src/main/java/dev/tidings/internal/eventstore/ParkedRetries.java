@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the skipped events of parked streams, at most one page in a batch. A stream stays parked at its next event
- * until it is up to date, so any instance can continue. For one thread, except {@link #isOpen}.
+ * until it is up to date, so any instance can continue. For one thread.
  */
 final class ParkedRetries {
 
@@ -36,7 +36,7 @@ final class ParkedRetries {
     /** So many events of the current stream are tried one by one, to find the one that gave a batch no result. */
     private int suspects;
 
-    private volatile boolean isOpen;
+    private boolean isOpen;
 
     ParkedRetries(ShardLease lease, TimedBatches batches, ParkedStreams parked, EventLog events) {
         this.lease = lease;
@@ -71,11 +71,6 @@ final class ParkedRetries {
         isOpen = true;
         applyBatch(left, types, position);
         isOpen = false;
-    }
-
-    /** Returns whether the end of this process may use up a retry now. */
-    boolean isOpen() {
-        return isOpen;
     }
 
     /** Leaves the open retry counted, because it has failed without a result. */

@@ -161,12 +161,12 @@ final class ProjectionRunner {
     }
 
     /**
-     * Waits until an interrupted attempt is taken back, so that this stop does not count as a death. Then aborts its
-     * transaction.
+     * Waits for an interrupted batch, then aborts its transaction. Otherwise it would keep the shard, and this stop
+     * could count as a death.
      */
-    void awaitOpenAttempt(Duration atMost) {
+    void abortAfter(Duration atMost) {
         try {
-            if ((deaths.isOpen() || retries.isOpen()) && !task.awaitEnd(atMost)) batches.abort();
+            if (!task.awaitEnd(atMost)) batches.abort();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
