@@ -29,7 +29,7 @@ final class PostgresLanes implements Lanes {
 
     /**
      * Skips locked rows, so that two instances can take different lanes at the same time. Restores missing lanes for
-     * the next call: a copy of the schema without its rows has none.
+     * the next call: a copy of the schema without its rows has none. A join could repeat the search, and exceed the limit.
      */
     private static final String TAKE = """
         with restored as (
@@ -38,10 +38,9 @@ final class PostgresLanes implements Lanes {
             on conflict do nothing)
         update {schema}.outbox_lane l
            set owner = ?, epoch = epoch + 1, expires_at = clock_timestamp() + ? * interval '1 ms'
-          from (select lane from {schema}.outbox_lane
-                 where expires_at < clock_timestamp()
-                 order by lane limit ? for update skip locked) free
-         where l.lane = free.lane
+         where l.lane = any(array(select lane from {schema}.outbox_lane
+                                   where expires_at < clock_timestamp()
+                                   order by lane limit ? for update skip locked))
         returning l.lane, l.epoch""";
 
     private static final String RELEASE = """

@@ -33,8 +33,9 @@ final class PostgresStandstill {
           from (select queue, subject, count(*) as waiting from {schema}.unhandled where state = 'BEHIND'
                  group by queue, subject) b
          cross join lateral (select f.state from {schema}.unhandled f
-                              where f.queue = b.queue and f.subject = b.subject and f.blocks and f.state <> 'DISCARDED'
-                              order by f.id limit 1) first
+                              where f.queue = b.queue and f.subject between b.subject and b.subject
+                                and f.blocks and f.state <> 'DISCARDED'
+                              order by f.subject, f.id limit 1) first
          where first.state = 'DEAD'
          group by b.queue order by b.queue""";
 

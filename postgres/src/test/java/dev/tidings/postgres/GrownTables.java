@@ -124,10 +124,26 @@ final class GrownTables {
         execute("analyze");
     }
 
+    /** Leaves the statistics of tables that were empty for a moment. A rollback does not restore the number of rows. */
+    void analyzeWhileEmpty() throws SQLException {
+        for (var table : new String[] {"outbox", "scheduled", "unhandled", "saga"})
+            execute("begin; delete from {schema}.%1$s; analyze {schema}.%1$s; rollback; discard plans"
+                    .formatted(table));
+    }
+
+    /** Leaves empty tables with the statistics of so many rows. The messages among them have the same subject. */
+    void analyzeOneSubject(int rows) throws SQLException {
+        for (var table : new String[] {UNHANDLED, SAGAS}) execute(table.replace("{rows}", String.valueOf(rows)));
+        execute("update {schema}.unhandled set subject = 'busy', blocks = true");
+        execute("vacuum analyze {schema}.unhandled, {schema}.saga");
+        execute("delete from {schema}.unhandled; delete from {schema}.saga");
+    }
+
     /** Drops the schemas of all tests. */
     static void dropAll(DataSource dataSource) throws SQLException {
-        for (var schema : new String[] {"grown", "large", "hinted", "held", "chain", "schedule", "sagas", "stream"})
-            new GrownTables(dataSource, schema).execute("drop schema if exists {schema} cascade");
+        for (var schema : new String[] {
+            "grown", "large", "hinted", "held", "chain", "schedule", "sagas", "stream", "few1", "few3000"
+        }) new GrownTables(dataSource, schema).execute("drop schema if exists {schema} cascade");
     }
 
     void execute(String sql) throws SQLException {

@@ -49,7 +49,9 @@ interface PlansContract {
         for (var statement : statements.values()) for (int time = 0; time < 12; time++) statement.run();
         tables.grow();
         all.claimingAbove(GrownTables.LAST_ID);
-        return measured("grown", statements, "tables that have grown");
+        var grown = measured("grown", statements, "tables that have grown");
+        tables.analyzeWhileEmpty();
+        return Stream.concat(grown, measured("grown", statements, "tables that count as empty"));
     }
 
     @TestFactory
@@ -61,6 +63,20 @@ interface PlansContract {
                 .claimingAbove(GrownTables.LAST_ID)
                 .all();
         return measured("large", statements, "large tables");
+    }
+
+    @TestFactory
+    default Stream<DynamicTest> plans_of_one_row_or_one_subject_stay_good_for_others() throws Exception {
+        return Stream.concat(afterOneSubject(1), afterOneSubject(3_000));
+    }
+
+    private Stream<DynamicTest> afterOneSubject(int rows) throws Exception {
+        var schema = "few" + rows;
+        var tables = GrownTables.small(pool(), schema);
+        tables.analyzeOneSubject(rows);
+        tables.grow();
+        var statements = new Statements(pool(), schema).claimingAbove(GrownTables.LAST_ID);
+        return measured(schema, statements.inTheBackground(), "statistics of " + rows + " rows of one subject");
     }
 
     private Stream<DynamicTest> measured(String schema, Map<String, PageCount.Work> statements, String tables)

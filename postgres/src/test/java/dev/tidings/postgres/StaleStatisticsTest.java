@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.deadletter.UnhandledFilter;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +104,15 @@ class StaleStatisticsTest {
 
         assertThat(world.longs("select id from {schema}.outbox where held_until <= now()"))
                 .containsExactlyInAnyOrder(101L, 102L);
+    }
+
+    @Test
+    void a_relay_takes_only_its_share_of_restored_lanes() throws Exception {
+        execute("delete from {schema}.outbox_lane");
+        fillAfterAnalyze("outbox_lane", "insert into {schema}.outbox_lane (lane) select generate_series(0, 63)");
+
+        assertThat(world.store().outbox().lanes().take("me", 8, Duration.ofMinutes(10)))
+                .hasSize(8);
     }
 
     @Test

@@ -65,9 +65,9 @@ public record WaitingMessages(
             select id, state, attempts > ended as has_begun, came_at,
                    (state = 'BEHIND' or due_at < now() - interval '1 minute') and (leads or not blocks or (
                        select before.id from {schema}.unhandled before
-                        where before.queue = s.queue and before.subject = s.subject and before.blocks
+                        where before.queue = s.queue and before.subject between s.subject and s.subject and before.blocks
                           and before.state <> 'DISCARDED' and before.id < s.id
-                        order by before.id desc limit 1) is null) as is_stuck
+                        order by before.subject desc, before.id desc limit 1) is null) as is_stuck
               from seen s where {filter})
         select count(*) filter (where state = 'RETRY' and not has_begun), count(*) filter (where state = 'RETRY' and has_begun),
                count(*) filter (where state = 'BEHIND'), count(*) filter (where is_stuck),

@@ -64,9 +64,9 @@ final class FrozenSet {
          where u.state = 'RETRY' and u.ended = 0 and u.replay is not null
            and (u.leads or not u.blocks or (
                    select before.id from {schema}.unhandled before
-                    where before.queue = u.queue and before.subject = u.subject and before.blocks
+                    where before.queue = u.queue and before.subject between u.subject and u.subject and before.blocks
                       and before.state <> 'DISCARDED' and before.id < u.id
-                    order by before.id desc limit 1) is null)
+                    order by before.subject desc, before.id desc limit 1) is null)
          limit 1""";
 
     private static final String FIRST_BLOCKING = """
