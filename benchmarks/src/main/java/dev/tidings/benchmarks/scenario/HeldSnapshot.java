@@ -137,7 +137,7 @@ public final class HeldSnapshot implements Scenario {
             stage.purge();
             if (burst.messages() != BURST)
                 throw new BenchException("of " + BURST + " rows " + burst.messages() + " went, and "
- + database.text("select count(*) from tidings.outbox") + " are left.");
+                        + database.text("select count(*) from tidings.outbox") + " are left.");
             return burst;
         }
     }
