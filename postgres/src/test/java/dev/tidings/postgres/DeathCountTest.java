@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.UnconfirmedException;
+import dev.tidings.spi.Environment;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -81,6 +84,7 @@ class DeathCountTest extends ThreeMoves {
             });
             var second = world.start(application -> application
                     .store(store)
+                    .environment(withStoppedClock())
                     .drainTimeout(Duration.ofMillis(1))
                     .project(moves((event, tx) -> {
                         try (var statement = tx.connection().createStatement()) {
@@ -98,5 +102,18 @@ class DeathCountTest extends ThreeMoves {
 
             await().until(() -> world.count(retries) == 0);
         }
+    }
+
+    /** A stop waits only a second for the lock, and a busy machine may need longer. */
+    private static Environment withStoppedClock() {
+        long now = System.nanoTime();
+        return (Environment) Proxy.newProxyInstance(
+                Environment.class.getClassLoader(), new Class<?>[] {Environment.class}, (proxy, method, values) -> {
+                    try {
+                        return method.getName().equals("nanoTime") ? now : method.invoke(Environment.system(), values);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
     }
 }

@@ -81,9 +81,10 @@ class RollingUpgradeTest {
         startOld(Subscription.of(QUEUE).retry(Backoff.none()));
         painted("1", "chair");
         eventually().until(() -> unhandled(UNKNOWN) == 1);
-        world.execute("update {schema}.unhandled set due_at = now()");
-        eventually().until(() -> unhandled(UNKNOWN + " and last_failure > first_failure and due_at > now()") == 1);
-        assertThat(unhandled("attempts = 0 and ended = 0")).isEqualTo(1);
+        world.execute("update {schema}.unhandled set due_at = now() where attempts = ended");
+        eventually()
+                .until(() ->
+                        unhandled(UNKNOWN + " and last_failure > first_failure and attempts = 0 and ended = 0") == 1);
 
         var attempts = new AtomicInteger();
         startNew(Subscription.of(QUEUE).retry(SOON), (message, tx) -> {
@@ -217,12 +218,13 @@ class RollingUpgradeTest {
 
     /**
      * Makes the message due until the condition is true, because each attempt by the old instance makes the pauses
-     * longer.
+     * longer. The due time of a running attempt is its lease, and stays.
      */
     private void dueAtOnceUntil(BooleanSupplier condition) {
         eventually().until(() -> {
-            world.execute("update {schema}.unhandled set due_at = now()"
-                    + " where state = 'RETRY' and awaits_version_since is not null and due_at > now()");
+            world.execute(
+                    "update {schema}.unhandled set due_at = now()"
+                            + " where state = 'RETRY' and awaits_version_since is not null and due_at > now() and attempts = ended");
             return condition.getAsBoolean();
         });
     }
