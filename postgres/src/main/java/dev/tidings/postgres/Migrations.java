@@ -116,6 +116,9 @@ public final class Migrations {
      * Returns the migrations after a given one as one script. It runs as one transaction and leaves no setting behind.
      * It fails and changes nothing if the tables have another version, or if one of them stays locked for 200 ms.
      *
+     * <p>With JDBC, prefer {@link PostgresStore#migrate()}. If a client dies after it has sent the whole script at once,
+     * the locks can stay until the running statement ends.
+     *
      * @param after the number of the last migration that has run, 0 for none; 5 for the tables of release 5072611
      */
     public static String script(String schema, int after) {
@@ -124,20 +127,28 @@ public final class Migrations {
 
     /** Returns the same script without its transaction. */
     static String statements(String schema, int after) {
+        return String.join("", parts(schema, after));
+    }
+
+    /**
+     * Returns these statements in parts that fit into a socket's buffer. Behind unsent statements, the server cannot
+     * see that its client has died, and keeps the locks.
+     */
+    static List<String> parts(String schema, int after) {
         if (after < 0 || after > LATEST)
             throw new ConfigurationException(
                     "There is no migration " + after + ". Use a number from 0 to " + LATEST + ".");
         var guard = GUARD.replace("{format 1}", String.valueOf(FORMAT_1))
                 .replace("{latest}", String.valueOf(LATEST))
                 .replace("{after}", String.valueOf(after));
-        var script = new StringBuilder(new Schema(schema).in(guard + (after > 0 ? AS_OWNER : "") + SCHEMA));
+        var parts = new ArrayList<String>();
+        parts.add(new Schema(schema).in(guard + (after > 0 ? AS_OWNER : "") + SCHEMA));
         var files = new ArrayList<String>();
         if (after > 0) files.add(GIVE_WAY);
         if (after == FORMAT_1) files.add(CONVERSION);
         files.addAll(FILES.subList(after, LATEST));
-        for (var file : files)
-            script.append("\n-- ").append(file).append("\n\n").append(read(file));
-        return script.toString();
+        for (var file : files) parts.add("\n-- " + file + "\n\n" + read(file));
+        return parts;
     }
 
     /** Returns the names of all functions that the migrations create. */

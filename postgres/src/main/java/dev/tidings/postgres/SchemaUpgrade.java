@@ -68,7 +68,8 @@ record SchemaUpgrade(Database database, Schema schema, int attempts, Duration pa
         try (var statement = connection.createStatement()) {
             statement.execute(schema.in(TAKE_TURN));
             int before = new TablesCheck(schema).latest(connection);
-            if (before < Migrations.LATEST) statement.execute(Migrations.statements(schema.name(), before));
+            if (before < Migrations.LATEST)
+                for (var part : Migrations.parts(schema.name(), before)) statement.execute(part);
             return before;
         } finally {
             if (!connection.isClosed()) connection.setNetworkTimeout(Runnable::run, usual);

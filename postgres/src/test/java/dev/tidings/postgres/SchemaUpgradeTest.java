@@ -10,7 +10,6 @@ import dev.tidings.spi.store.KeptProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,17 +108,13 @@ class SchemaUpgradeTest {
     void a_migration_whose_client_has_died_releases_its_locks() throws Exception {
         var endless = "select count(*) from pg_stat_activity where wait_event = 'PgSleep'";
         whileItConverts("pg_sleep(3600)");
-        var server = SharedDatabase.server();
-        try (var client = DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password())) {
-            var script = Migrations.script(world.schema(), Migrations.FORMAT_1);
-            Thread.ofVirtual()
-                    .start(new FutureTask<>(() -> client.createStatement().execute(script)));
-            await().until(() -> world.count(endless) == 1);
+        var client = world.pool(settings -> {});
+        Thread.ofVirtual().start(new FutureTask<>(PostgresStore.of(client, world.schema())::migrate));
+        await().until(() -> world.count(endless) == 1);
 
-            client.abort(Runnable::run);
+        client.close(); // drops its sockets
 
-            await().until(() -> world.count(endless) == 0);
-        }
+        await().until(() -> world.count(endless) == 0);
         assertThat(world.count("select count(*) from {schema}.saga")).isEqualTo(8);
     }
 
