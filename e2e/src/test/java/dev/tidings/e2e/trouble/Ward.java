@@ -13,6 +13,8 @@ import dev.tidings.micrometer.TidingsMetrics;
 import dev.tidings.operations.Service;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.spi.monitoring.Sample;
+import dev.tidings.spi.monitoring.TidingsListener;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.URI;
@@ -45,8 +47,22 @@ final class Ward implements AutoCloseable {
     private volatile @Nullable Instance instance;
     private String healthyScrape = "";
 
-    private record Instance(
-            Tidings tidings, PrometheusMeterRegistry metrics, HealthIndicator health, AutoCloseable all) {}
+    private record Instance(Tidings tidings, Scraper scraper, HealthIndicator health, AutoCloseable all) {}
+
+    /**
+     * Scrapes when the gauges have taken a whole sample. At another moment, a scrape can mix two samples, and a
+     * {@link Timeline} would make that mix last for minutes.
+     */
+    private static final class Scraper implements TidingsListener {
+
+        final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        volatile String last = "";
+
+        @Override
+        public void sampled(Sample sample) {
+            last = metrics.scrape();
+        }
+    }
 
     Ward(String name, Servers servers) {
         this.name = name;
@@ -116,20 +132,21 @@ final class Ward implements AutoCloseable {
     private void run(UnaryOperator<Tidings.Builder> chosen, boolean hasStore) throws Exception {
         stop();
         var pool = servers.pool(databasePort, 5);
-        var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        var scraper = new Scraper();
         var builder = Tidings.builder()
                 .source("urn:test:" + name)
                 .broker(RabbitBroker.builder(URI.create(brokerUri(brokerPort))).build())
                 .format(CloudEventsJson.format())
                 .types(UserCreated.class)
-                .listener(TidingsMetrics.of(metrics));
+                .listener(TidingsMetrics.of(scraper.metrics))
+                .listener(scraper);
         var tidings = chosen.apply(hasStore ? builder.store(PostgresStore.of(pool, name)) : builder)
                 .build();
         var spring = new AnnotationConfigApplicationContext();
         spring.registerBean(Tidings.class, () -> tidings);
         spring.register(Class.forName("dev.tidings.spring.HealthConfiguration"));
         spring.refresh();
-        instance = new Instance(tidings, metrics, spring.getBean(HealthIndicator.class), () -> {
+        instance = new Instance(tidings, scraper, spring.getBean(HealthIndicator.class), () -> {
             try (pool;
                     spring) {
                 tidings.close();
@@ -158,7 +175,7 @@ final class Ward implements AutoCloseable {
     }
 
     String scrape() {
-        return requireNonNull(instance).metrics().scrape();
+        return requireNonNull(instance).scraper().last;
     }
 
     String healthyScrape() {
