@@ -151,6 +151,11 @@ public final class Migrations {
         return parts;
     }
 
+    /** Returns the limits of a migration's transaction. They apply whatever tables are on the caller's search path. */
+    static String limits() {
+        return "set local search_path to pg_catalog;\n" + read(GIVE_WAY) + "set local search_path to default";
+    }
+
     /** Returns the names of all functions that the migrations create. */
     static Set<String> functions() {
         var names = new TreeSet<String>();

@@ -66,6 +66,7 @@ record SchemaUpgrade(Database database, Schema schema, int attempts, Duration pa
         int usual = connection.getNetworkTimeout();
         connection.setNetworkTimeout(Runnable::run, LONGEST_MILLIS);
         try (var statement = connection.createStatement()) {
+            statement.execute(Migrations.limits()); // a silent client must lose its turn
             statement.execute(schema.in(TAKE_TURN));
             int before = new TablesCheck(schema).latest(connection);
             if (before < Migrations.LATEST)

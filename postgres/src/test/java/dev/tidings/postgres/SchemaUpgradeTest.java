@@ -118,6 +118,32 @@ class SchemaUpgradeTest {
         assertThat(world.count("select count(*) from {schema}.saga")).isEqualTo(8);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void another_instance_migrates_if_the_first_goes_silent_in_its_turn(boolean hasTables) throws Exception {
+        if (!hasTables) world.execute("drop schema {schema} cascade");
+        var server = SharedDatabase.server();
+        try (var line = new SilentLine(server.port())) {
+            var url = server.jdbcUrl().replace(":" + server.port() + "/", ":" + line.port() + "/");
+            var first = PostgresStore.of(world.pool(settings -> settings.setJdbcUrl(url)), world.schema());
+            line.silenceAt(hasTables ? "this script begins after" : "-- V2__");
+            Thread.ofVirtual().start(new FutureTask<>(first::migrate));
+            await().until(line::hasSilenced);
+
+            var second = CompletableFuture.supplyAsync(world.store()::migrate);
+
+            await().until(second::isDone);
+            second.get().verify();
+        }
+    }
+
+    @Test
+    void the_server_probes_the_host_of_a_client_while_it_migrates() throws Exception {
+        whileItConverts("1 / (current_setting('tcp_keepalives_idle') = '10')::int");
+
+        world.store().migrate().verify();
+    }
+
     @Test
     void a_failure_of_a_later_migration_undoes_the_conversion() throws Exception {
         var before = world.texts(ROWS);
