@@ -69,8 +69,12 @@ public final class Jobs {
      * @throws JobConflictException if a job with this id is about something else
      */
     public Job count(UUID id, Verb verb, UnhandledFilter filter, String who) throws SQLException {
-        create(id, verb, filter, who, false);
-        Step.run(service, id, false);
+        // A runner that saw the new job first would take its step, and leave this request without a count.
+        service.inTransaction(bound -> {
+            new Jobs(bound).create(id, verb, filter, who, false);
+            Step.run(bound, id, false);
+            return 1;
+        });
         var job = require(service, id);
         if (job.verb() != verb || !job.about().equals(Selection.inWords(filter)))
             throw new JobConflictException("Job " + id + " exists, and is about other messages. Use a new id.");

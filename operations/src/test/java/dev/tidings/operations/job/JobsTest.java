@@ -57,6 +57,20 @@ class JobsTest {
     }
 
     @Test
+    void no_runner_can_take_the_first_step_of_a_count_away_from_its_request() throws SQLException {
+        own.dead(3);
+        own.execute("""
+            create function {schema}.refuse() returns trigger language plpgsql as $$ begin
+                assert not exists (select from {schema}.operator_job where state = 'COUNTING'), 'a runner sees it';
+                return null;
+            end $$;
+            create constraint trigger refuse after insert on {schema}.operator_job initially deferred
+               for each row execute function {schema}.refuse()""");
+
+        assertThat(jobs().count(id, Verb.REPLAY, ALL, "ada").state()).isEqualTo(State.COUNTED);
+    }
+
+    @Test
     void letters_that_arrive_after_the_count_stay_even_with_a_lower_id_and_an_earlier_time() throws SQLException {
         own.service().inTransaction(late -> {
             late.update(OwnService.deadLetters(1));
