@@ -61,12 +61,16 @@ public final class Migrations {
     private static final String CONVERSION = "beforeMigrate__1_convert_format_1.sql";
     private static final String GIVE_WAY = "beforeEachMigrate__give_way.sql";
 
-    /** Refuses tables of another version, on which the script would skip or repeat migrations. */
+    /**
+     * Takes the turn, which a silent client loses. Refuses tables of another version, on which the script would skip or
+     * repeat migrations.
+     */
     private static final String GUARD = """
         do $$
         declare
             version int := 0;
         begin
+            set local idle_in_transaction_session_timeout to '30s';
             perform pg_advisory_xact_lock(hashtext('migrate tidings {schema}'));
             if exists (select from pg_proc where pronamespace = to_regnamespace('{schema}') and proname = 'store_version') then
                 version := {schema}.store_version();

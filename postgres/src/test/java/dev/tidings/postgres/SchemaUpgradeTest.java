@@ -138,6 +138,21 @@ class SchemaUpgradeTest {
     }
 
     @Test
+    void another_instance_creates_the_tables_if_the_printed_script_stops_in_its_turn() throws Exception {
+        world.execute("drop schema {schema} cascade");
+        var script = Migrations.script(world.schema());
+        try (var frozen = world.pool(settings -> {}).getConnection();
+                var statement = frozen.createStatement()) {
+            statement.execute(script.substring(0, script.indexOf("-- V2__")));
+
+            var second = CompletableFuture.supplyAsync(world.store()::migrate);
+
+            await().until(second::isDone);
+            second.get().verify();
+        }
+    }
+
+    @Test
     void the_server_probes_the_host_of_a_client_while_it_migrates() throws Exception {
         whileItConverts("1 / (current_setting('tcp_keepalives_idle') = '10')::int");
 
