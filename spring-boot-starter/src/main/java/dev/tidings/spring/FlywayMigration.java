@@ -58,7 +58,7 @@ final class FlywayMigration implements StoreMigration {
 
     private static void create(DataSource dataSource, String schema) {
         Flyway.configure(Migrations.class.getClassLoader())
-                .dataSource(new IdleLimitedDataSource(dataSource))
+                .dataSource(dataSource)
                 .locations("classpath:" + Migrations.LOCATION)
                 .schemas(schema)
                 .defaultSchema(schema)
