@@ -71,6 +71,7 @@ public final class Jobs {
     public Job count(UUID id, Verb verb, UnhandledFilter filter, String who) throws SQLException {
         // A runner that saw the new job first would take its step, and leave this request without a count.
         service.inTransaction(bound -> {
+            bound.query(Step.IMPATIENT, row -> true);
             new Jobs(bound).create(id, verb, filter, who, false);
             Step.run(bound, id, false);
             return 1;

@@ -43,7 +43,7 @@ final class Step {
                set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)""";
 
     /** A step of a console must not keep one of the pages' connections while it waits for a lock. */
-    private static final String IMPATIENT = SETTINGS + ", set_config('lock_timeout', '2s', true)";
+    static final String IMPATIENT = SETTINGS + ", set_config('lock_timeout', '2s', true)";
 
     private static final String LOCK = """
         select verb, state, attended, about, ids is not null as by_ids, as_of, total, who, why, per_second, stop_above,

@@ -71,6 +71,18 @@ class JobsTest {
     }
 
     @Test
+    void a_count_has_an_idle_limit_before_it_takes_a_lock() throws SQLException {
+        own.execute("""
+            create function {schema}.refuse() returns trigger language plpgsql as $$ begin
+                assert current_setting('idle_in_transaction_session_timeout') <> '0', 'no limit';
+                return null;
+            end $$;
+            create trigger refuse before insert on {schema}.operator_job execute function {schema}.refuse()""");
+
+        assertThat(jobs().count(id, Verb.REPLAY, ALL, "ada").state()).isEqualTo(State.COUNTED);
+    }
+
+    @Test
     void letters_that_arrive_after_the_count_stay_even_with_a_lower_id_and_an_earlier_time() throws SQLException {
         own.service().inTransaction(late -> {
             late.update(OwnService.deadLetters(1));
