@@ -75,10 +75,12 @@ class SagaDeadlineTest {
         assertThat(world.texts("select status from {schema}.saga")).containsExactly("COMPENSATED");
     }
 
+    /** Without a new revision, a look at the outbox that is under way would write the old deadline back. */
     private void passDeadlines() throws SQLException {
         world.execute("""
             update {schema}.saga
-               set progress = progress || '{"deadline": "2020-01-01T00:00:00Z"}', due_at = now()""");
+               set progress = progress || '{"deadline": "2020-01-01T00:00:00Z"}', due_at = now(),
+                   revision = revision + 1""");
     }
 
     private static final class FrozenOnReply implements MessageInterceptor {
