@@ -45,14 +45,27 @@ public final class Migrations {
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema
      * exists.
+     *
+     * <p>Functions keep the search path of their migration, and a user's trigger runs with it. So new ones get the path
+     * of the earlier ones, or at first that of the session, as with Flyway.
      */
     private static final String SCHEMA = """
-        do $$ begin
+        do $$
+        declare
+            path constant text := coalesce(
+                (select min(substring(setting from '^search_path=(.*)')) from pg_proc p, unnest(p.proconfig) setting
+                  where p.pronamespace = to_regnamespace('{schema}') and p.proname = 'outbox_claim' and p.pronargs = 10),
+                current_setting('search_path'));
+        begin
             if to_regnamespace('{schema}') is null then
                 create schema {schema};
             end if;
+            set local search_path to {schema};
+            if path <> '' then
+                perform set_config(
+                    'search_path', case when path ~ '^"?{schema}"?(,|$)' then path else '{schema}, ' || path end, true);
+            end if;
         end $$;
-        set local search_path to {schema};
         """;
 
     /** Tables of format 1 count as this migration, to which {@link #CONVERSION} brings them. */
@@ -79,7 +92,9 @@ public final class Migrations {
             end if;
             if least(version, {latest}) <> {after} then
                 raise exception 'Schema {schema} is at migration %, and this script begins after migration {after}.', version
-                    using hint = case when version >= {latest} then 'The tables are up to date.'
+                    using hint = case when version > 0 and to_regclass('{schema}.outbox') is null
+                                      then 'Its tables were dropped. Restore them.'
+                                      when version >= {latest} then 'The tables are up to date.'
                                       else 'Print the script with --after ' || version || '.' end;
             end if;
         end $$;
@@ -155,9 +170,9 @@ public final class Migrations {
         return parts;
     }
 
-    /** Returns the limits of a migration's transaction. They apply whatever tables are on the caller's search path. */
+    /** Returns the limits of a migration's transaction. They clear the search path, which may have other tables. */
     static String limits() {
-        return "set local search_path to pg_catalog;\n" + read(GIVE_WAY) + "set local search_path to default";
+        return "set local search_path to pg_catalog;\n" + read(GIVE_WAY);
     }
 
     /** Returns the names of all functions that the migrations create. */

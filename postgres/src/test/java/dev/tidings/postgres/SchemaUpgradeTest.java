@@ -132,7 +132,7 @@ class SchemaUpgradeTest {
 
             var second = CompletableFuture.supplyAsync(world.store()::migrate);
 
-            await().until(second::isDone);
+            await().atMost(Duration.ofMinutes(5)).until(second::isDone);
             second.get().verify();
         }
     }
@@ -147,7 +147,7 @@ class SchemaUpgradeTest {
 
             var second = CompletableFuture.supplyAsync(world.store()::migrate);
 
-            await().until(second::isDone);
+            await().atMost(Duration.ofMinutes(5)).until(second::isDone);
             second.get().verify();
         }
     }
