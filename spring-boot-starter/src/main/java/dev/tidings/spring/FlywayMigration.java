@@ -1,18 +1,24 @@
 package dev.tidings.spring;
 
-import dev.tidings.ConfigurationException;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
-import dev.tidings.spi.DatabaseOutage;
-import java.sql.Connection;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Migration of the store's tables with Flyway. Their history is separate from that of the application's migrations. */
+/**
+ * Migration of the store's tables in an application with Flyway. The store runs it, because Flyway neither gives way to
+ * traffic nor takes the turn from a frozen instance. New tables get a history of their own, from which a Flyway can
+ * continue.
+ */
 final class FlywayMigration implements StoreMigration {
 
     static final String HISTORY = "tidings_schema_history";
+
+    private static final Logger log = LoggerFactory.getLogger(FlywayMigration.class);
 
     private final boolean isChosenWay;
 
@@ -28,56 +34,39 @@ final class FlywayMigration implements StoreMigration {
         this.isChosenWay = isChosenWay;
     }
 
-    /**
-     * Does nothing if the tables are up to date, because the role may have no right to migrate.
-     *
-     * @throws ConfigurationException if the connections go through a pooler: Flyway sets the search path of its
-     *     session, and a pooler in transaction mode gives that session to other clients
-     */
+    /** Does nothing if the tables are up to date, because the role may have no right to migrate. */
     @Override
     public void migrate(DataSource dataSource, String schema) {
         var inspection = StoreInspection.of(dataSource, schema);
         int made = inspection.version();
         if (made >= Migrations.latest()) return;
-        // Tables in use need one transaction that gives way to traffic and tries again. Flyway's history follows when
-        // a Flyway next runs: to write it now, the start would have to wait for a running backup.
-        if (made > 0 || isStricterThanReadCommitted(dataSource))
-            PostgresStore.of(dataSource, schema).migrate();
-        else if (!isChosenWay && inspection.isPooled()) throw pooled(schema);
-        else create(dataSource, schema);
+        // Empty tables would hide the loss. The check after the migration reports it.
+        if (made == 0 && DroppedTables.in(dataSource, schema)) return;
+        PostgresStore.of(dataSource, schema).migrate();
+        // An upgrade leaves the history to the next Flyway, because a change would wait for a running backup.
+        if (made > 0) return;
+        if (isChosenWay || !inspection.isPooled()) beginHistory(dataSource, schema);
+        else
+            log.warn(
+                    "schema {} is ready, but has no history: Flyway changes its session, which a pooler may give to other"
+                            + " clients. For your own migrations, set spring.flyway.url to the database itself",
+                    schema);
     }
 
-    /** At a stricter level, Flyway does not see what another instance has created while it waited for its turn. */
-    private static boolean isStricterThanReadCommitted(DataSource dataSource) {
-        return DatabaseOutage.ask(() -> {
-            try (var connection = dataSource.getConnection()) {
-                return connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
-            }
-        });
-    }
-
-    private static void create(DataSource dataSource, String schema) {
-        Flyway.configure(Migrations.class.getClassLoader())
-                .dataSource(dataSource)
-                .locations("classpath:" + Migrations.LOCATION)
-                .schemas(schema)
-                .defaultSchema(schema)
-                .table(HISTORY)
-                // The schema may have tables of the application.
-                .baselineOnMigrate(true)
-                .baselineVersion("0")
-                // Another instance must not take half of the new tables for old ones.
-                .group(true)
-                // The callbacks are about existing tables.
-                .skipDefaultCallbacks(true)
-                .load()
-                .migrate();
-    }
-
-    private static ConfigurationException pooled(String schema) {
-        return new ConfigurationException("Flyway cannot migrate through a pooler such as PgBouncer in transaction"
-                + " mode: it would change the search path of a session that other clients use next. Set"
-                + " spring.flyway.url to the database itself, or to this pooler if it is in session mode. Or run the"
-                + " SQL that `./tidings schema --schema " + schema + "` prints; it works through a pooler too.");
+    private static void beginHistory(DataSource dataSource, String schema) {
+        try {
+            Flyway.configure(Migrations.class.getClassLoader())
+                    .dataSource(dataSource)
+                    .locations("classpath:" + Migrations.LOCATION)
+                    .defaultSchema(schema)
+                    .table(HISTORY)
+                    .baselineVersion(String.valueOf(Migrations.latest()))
+                    .lockRetryCount(5)
+                    .skipDefaultCallbacks(true)
+                    .load()
+                    .baseline();
+        } catch (FlywayException e) {
+            log.warn("schema {} is ready, but Flyway did not record it in {}: {}", schema, HISTORY, e.getMessage());
+        }
     }
 }

@@ -60,19 +60,20 @@ record StoreTables(
 
     private ConfigurationException told(MissingTablesException missing) {
         try {
+            if (DroppedTables.in(dataSource, schema))
+                return new ConfigurationException("There are no tables of Tidings in schema " + schema
+                        + ". Their migrations have run here, so somebody has dropped them. Restore them, or drop the"
+                        + " schema and start again.");
             return new ConfigurationException(missing.getMessage() + remedy());
-        } catch (SQLException | StoreException | UnavailableException e) {
+        } catch (StoreException | UnavailableException e) {
             return missing;
         }
     }
 
     /** Returns how to create the tables at startup. A migration does not create a dropped table again. */
-    private String remedy() throws SQLException {
+    private String remedy() {
         int made = StoreInspection.of(dataSource, schema).version();
         if (made == Migrations.latest()) return "";
-        if (made == 0 && hasHistory())
-            return " Their migrations have run here, so somebody has dropped them. Restore them, or drop the schema and"
-                    + " start again.";
         if (migration != null)
             return " The migration at this start went to another database or schema: see spring.flyway.url.";
         return " Or create them at startup: "
@@ -80,12 +81,5 @@ record StoreTables(
                         ? "add Flyway (" + BootVersion.IN_USE.flywayDependencies() + ")."
                         : "set tidings.store.migrate to true.")
                 + " If they are in another schema, set tidings.store.schema.";
-    }
-
-    private boolean hasHistory() throws SQLException {
-        try (var connection = dataSource.getConnection();
-                var tables = connection.getMetaData().getTables(null, schema, FlywayMigration.HISTORY, null)) {
-            return tables.next();
-        }
     }
 }

@@ -41,7 +41,7 @@ class PoolerTest {
     }
 
     @Test
-    void a_migration_through_a_pooler_is_refused() throws Exception {
+    void a_migration_through_a_pooler_leaves_its_session_unchanged() throws Exception {
         assumeTrue(Files.isExecutable(PROGRAM), "`apt-get install pgbouncer` brings " + PROGRAM);
         int port = FreePort.take();
         var url = through(port);
@@ -52,11 +52,10 @@ class PoolerTest {
             var usual = searchPath(pooled);
             var application = application().withPropertyValues("spring.datasource.url=" + url);
 
-            application.run(context -> assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .hasMessageContainingAll("through a pooler", "spring.flyway.url", "./tidings schema"));
+            application.run(context -> assertThat(context).hasNotFailed());
             assertThat(searchPath(pooled)).isEqualTo(usual);
 
+            clear();
             application
                     .withPropertyValues("spring.flyway.url=" + database.url())
                     .run(context -> assertThat(context).hasNotFailed());

@@ -133,7 +133,7 @@ class StoreTablesTest {
                     .withPropertyValues("tidings.store.migrate=" + migrate)
                     .run(context -> assertThat(failureOf(context))
                             .contains("no tables of Tidings", "somebody has dropped them", "drop the schema")
-                            .doesNotContain("another database", "set tidings.store.migrate"));
+                            .doesNotContain("another database", "set tidings.store.migrate", "./tidings schema"));
     }
 
     @Test

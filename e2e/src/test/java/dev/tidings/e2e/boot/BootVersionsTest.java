@@ -192,7 +192,7 @@ class BootVersionsTest {
         assertThat(texts(database, "select had_outbox::text from public.at_migration"))
                 .containsExactly("false");
         assertThat(texts(database, "select version from tidings.tidings_schema_history"))
-                .contains("1", "17");
+                .isEqualTo(texts(database, "select tidings.store_version()::text"));
     }
 
     private static RunningApplication start(Boot boot, String vhost, String url) throws Exception {
