@@ -43,9 +43,9 @@ final class TablesCheck {
            and not has_function_privilege(p.oid, 'execute')
          order by 1""";
 
-    /** Selects the search path of a function if it lacks the function's own schema. */
+    /** Selects the first schema of a function's search path if the path lacks the function's own schema. */
     private static final String OTHER_PATH = """
-        select substr(setting, length('search_path=') + 1) from pg_proc p, unnest(p.proconfig) setting
+        select substring(setting from '=([^,]*)') from pg_proc p, unnest(p.proconfig) setting
          where p.pronamespace = to_regnamespace('{schema}') and p.proname = 'outbox_claim'
            and setting like 'search_path=%' and setting !~* '[=, ]"?{schema}"?(,|$)|="[$]user"'""";
 
