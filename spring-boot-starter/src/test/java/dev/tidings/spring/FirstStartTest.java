@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import javax.sql.DataSource;
@@ -39,8 +40,9 @@ class FirstStartTest {
     @Test
     @Tag("faults")
     void another_instance_creates_the_tables_if_the_first_freezes() {
-        overtakenAt("create table inbox");
+        var frozen = overtakenAt("create table inbox");
 
+        assertThat(frozen.state()).isEqualTo(Future.State.FAILED);
         assertReady();
     }
 
