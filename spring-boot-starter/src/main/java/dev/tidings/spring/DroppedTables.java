@@ -34,7 +34,7 @@ final class DroppedTables {
             }
         });
         // Asked last, because another instance may just have created them.
-        return wasMigrated && inspection.version() == 0;
+        return wasMigrated && inspection.missingTables().equals(StoreInspection.tables());
     }
 
     private static boolean finds(Connection connection, String query, String schema) throws SQLException {

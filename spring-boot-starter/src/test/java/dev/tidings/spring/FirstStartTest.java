@@ -65,6 +65,14 @@ class FirstStartTest {
     }
 
     @Test
+    void tables_of_an_unknown_version_do_not_count_as_dropped() {
+        start(database.another());
+        database.run("drop function tidings.store_version");
+
+        assertThat(DroppedTables.in(database.another(), "tidings")).isFalse();
+    }
+
+    @Test
     void a_separate_flyway_accepts_the_history() {
         start(database.another());
 
