@@ -59,6 +59,9 @@ class CrashMatrixTest {
         pool.setUsername(server.user());
         pool.setPassword(server.password());
         execute(Migrations.script("tidings"));
+        // A path from a JDBC URL need not be valid SQL.
+        execute("select set_config('search_path', 'tidings, my-app', true);"
+                + "alter function tidings.outbox_remove set search_path from current");
         execute("create table till (machine text primary key, total int not null)");
         execute("insert into till values ('one', 0), ('two', 0)");
     }

@@ -25,7 +25,9 @@ final class OutsideDatabases implements CrashSchedule.Databases {
 
     /** Adds the schema of these clocks to routines with their own search path. */
     private static final String FUNCTIONS = """
-        select format('alter routine %%s set search_path = %%s, %1$s, pg_catalog', p.oid::regprocedure, substr(c, 13))
+        select format('do %%L', format(
+                   'begin perform set_config(''search_path'', %%L, true); alter routine %%s set search_path from current; end',
+                   substr(c, 13) || ', %1$s, pg_catalog', (pg_identify_object(p.tableoid, p.oid, 0)).identity))
           from pg_proc p, unnest(p.proconfig) c
          where c like 'search_path=%%' and c not like '%%%1$s%%'
            and pg_has_role(p.proowner, 'usage')""".formatted(SCHEMA);
