@@ -45,27 +45,14 @@ public final class Migrations {
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema
      * exists.
-     *
-     * <p>Functions keep the search path of their migration, and a user's trigger runs with it. So new ones get the path
-     * of the earlier ones, or at first that of the session, as with Flyway.
      */
     private static final String SCHEMA = """
-        do $$
-        declare
-            path constant text := coalesce(
-                (select min(substring(setting from '^search_path=(.*)')) from pg_proc p, unnest(p.proconfig) setting
-                  where p.pronamespace = to_regnamespace('{schema}') and p.proname = 'outbox_claim' and p.pronargs = 10),
-                current_setting('search_path'));
-        begin
+        do $$ begin
             if to_regnamespace('{schema}') is null then
                 create schema {schema};
             end if;
-            set local search_path to {schema};
-            if path <> '' then
-                perform set_config(
-                    'search_path', case when path ~ '^"?{schema}"?(,|$)' then path else '{schema}, ' || path end, true);
-            end if;
         end $$;
+        set local search_path to {schema};
         """;
 
     /** Tables of format 1 count as this migration, to which {@link #CONVERSION} brings them. */
@@ -76,12 +63,13 @@ public final class Migrations {
 
     /**
      * Takes the turn, which a silent client loses. Refuses tables of another version, on which the script would skip or
-     * repeat migrations.
+     * repeat migrations. Also refuses a renamed schema, and one without its tables.
      */
     private static final String GUARD = """
         do $$
         declare
             version int := 0;
+            former_name constant text := ({former name});
         begin
             set local idle_in_transaction_session_timeout to '30s';
             perform pg_advisory_xact_lock(hashtext('migrate tidings {schema}'));
@@ -90,11 +78,17 @@ public final class Migrations {
             elsif to_regproc('{schema}.inbox_sighting') is not null then
                 version := {format 1};
             end if;
+            if former_name is not null then
+                raise exception 'Schema {schema} was renamed, and its functions still look for their tables in %.', former_name
+                    using hint = 'Give the schema its former name.';
+            end if;
+            if version > 0 and to_regclass('{schema}.outbox') is null then
+                raise exception 'Schema {schema} is at migration %, but its tables were dropped.', version
+                    using hint = 'Restore them.';
+            end if;
             if least(version, {latest}) <> {after} then
                 raise exception 'Schema {schema} is at migration %, and this script begins after migration {after}.', version
-                    using hint = case when version > 0 and to_regclass('{schema}.outbox') is null
-                                      then 'Its tables were dropped. Restore them.'
-                                      when version >= {latest} then 'The tables are up to date.'
+                    using hint = case when version >= {latest} then 'The tables are up to date.'
                                       else 'Print the script with --after ' || version || '.' end;
             end if;
         end $$;
@@ -158,21 +152,23 @@ public final class Migrations {
             throw new ConfigurationException(
                     "There is no migration " + after + ". Use a number from 0 to " + LATEST + ".");
         var guard = GUARD.replace("{format 1}", String.valueOf(FORMAT_1))
+                .replace("{former name}", FunctionPaths.FORMER_NAME)
                 .replace("{latest}", String.valueOf(LATEST))
                 .replace("{after}", String.valueOf(after));
         var parts = new ArrayList<String>();
-        parts.add(new Schema(schema).in(guard + (after > 0 ? AS_OWNER : "") + SCHEMA));
+        parts.add(new Schema(schema).in(guard + (after > 0 ? AS_OWNER + SCHEMA + FunctionPaths.SAVE : SCHEMA)));
         var files = new ArrayList<String>();
         if (after > 0) files.add(GIVE_WAY);
         if (after == FORMAT_1) files.add(CONVERSION);
         files.addAll(FILES.subList(after, LATEST));
         for (var file : files) parts.add("\n-- " + file + "\n\n" + read(file));
+        if (after > 0) parts.add(new Schema(schema).in(FunctionPaths.RESTORE));
         return parts;
     }
 
-    /** Returns the limits of a migration's transaction. They clear the search path, which may have other tables. */
+    /** Returns the limits of a migration's transaction. They apply whatever tables are on the caller's search path. */
     static String limits() {
-        return "set local search_path to pg_catalog;\n" + read(GIVE_WAY);
+        return "set local search_path to pg_catalog;\n" + read(GIVE_WAY) + "set local search_path to default";
     }
 
     /** Returns the names of all functions that the migrations create. */

@@ -66,9 +66,7 @@ record SchemaUpgrade(Database database, Schema schema, int attempts, Duration pa
         int usual = connection.getNetworkTimeout();
         connection.setNetworkTimeout(Runnable::run, LONGEST_MILLIS);
         try (var statement = connection.createStatement()) {
-            var path = StoreInspection.strings(connection, "show search_path").getFirst();
             statement.execute(Migrations.limits()); // a silent client must lose its turn
-            StoreInspection.strings(connection, "select set_config('search_path', ?, true)", path);
             statement.execute(schema.in(TAKE_TURN));
             int before = new TablesCheck(schema).latest(connection);
             if (before < Migrations.LATEST)

@@ -43,12 +43,6 @@ final class TablesCheck {
            and not has_function_privilege(p.oid, 'execute')
          order by 1""";
 
-    /** Selects the first schema of a function's search path if the path lacks the function's own schema. */
-    private static final String OTHER_PATH = """
-        select substring(setting from '=([^,]*)') from pg_proc p, unnest(p.proconfig) setting
-         where p.pronamespace = to_regnamespace('{schema}') and p.proname = 'outbox_claim'
-           and setting like 'search_path=%' and setting !~* '[=, ]"?{schema}"?(,|$)|="[$]user"'""";
-
     private final Schema schema;
 
     TablesCheck(Schema schema) {
@@ -83,7 +77,7 @@ final class TablesCheck {
      * @return true
      */
     boolean requireFirstName(Connection connection) throws SQLException {
-        var paths = StoreInspection.strings(connection, schema.in(OTHER_PATH));
+        var paths = StoreInspection.strings(connection, schema.in(FunctionPaths.FORMER_NAME));
         if (paths.isEmpty()) return true;
         throw new ConfigurationException("Schema " + schema.name() + " was renamed, and its functions still look for"
                 + " their tables in " + paths.getFirst() + ". Give the schema its former name.");

@@ -56,6 +56,25 @@ class SchemaUpgradeTest {
                 .hasMessageContainingAll("is at migration 5", "--after 5");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void a_script_says_that_the_tables_were_dropped(int after) throws Exception {
+        world.execute("drop table {schema}.outbox cascade");
+
+        assertThatThrownBy(() -> world.execute(Migrations.statements(world.schema(), after)))
+                .hasMessageContaining("Restore them.");
+    }
+
+    @Test
+    void new_functions_and_procedures_get_the_search_path_of_format_1() throws Exception {
+        world.execute("alter function {schema}.outbox_claim set search_path to {schema}, audit");
+
+        world.store().migrate().verify();
+
+        assertThat(world.texts("select proname from pg_proc where 'search_path={schema}, audit' = any(proconfig)"))
+                .contains("outbox_claim", "saga_timers", "hint_planner");
+    }
+
     @Test
     void traffic_passes_a_migration_that_waits_for_a_long_transaction() throws Exception {
         CompletableFuture<Void> migration;

@@ -45,6 +45,7 @@ final class FlywayMigration implements StoreMigration {
         PostgresStore.of(dataSource, schema).migrate();
         // An upgrade leaves the history to the next Flyway, because a change would wait for a running backup.
         if (made > 0) return;
+        SessionSearchPath.append(dataSource, schema);
         if (isChosenWay || !inspection.isPooled()) beginHistory(dataSource, schema);
         else
             log.warn(

@@ -47,6 +47,20 @@ class OwnMigrationsTest {
                 });
     }
 
+    /** A trigger of the application runs with that path. */
+    @Test
+    void only_the_functions_of_tidings_get_the_search_path_of_the_session() throws IOException {
+        migrating("create function own() returns int language sql set search_path to fleet as 'select 1'")
+                .withPropertyValues("spring.flyway.default-schema=fleet", "tidings.store.schema=fleet")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        var withPath = "select count(*) from pg_proc where 'search_path=%s' = any(proconfig) and proname like '%s'";
+        assertThat(database.count(withPath.formatted("fleet, public", "outbox_remove")))
+                .isOne();
+        assertThat(database.count(withPath.formatted("fleet", "own"))).isOne();
+        assertThat(database.count(withPath.formatted("fleet", "%"))).isOne();
+    }
+
     /** By default, a schema with the name of the role is the first one on its search path. */
     @Test
     void a_second_start_leaves_the_schema_of_tidings_alone() throws IOException {
