@@ -103,7 +103,8 @@ public final class Migrations {
             perform set_config('role', pg_get_userbyid(c.relowner), true) from pg_class c
              where c.oid = to_regclass('{schema}.outbox') and pg_has_role(c.relowner, 'usage')
                and has_schema_privilege(c.relowner, c.relnamespace, 'create')
-               and not exists (select from pg_proc p where p.pronamespace = c.relnamespace and p.proowner <> c.relowner);
+               and not exists (select from pg_proc p where p.pronamespace = c.relnamespace and p.proowner <> c.relowner
+                                  and p.proname = any('{{functions}}'));
         exception when insufficient_privilege then
             null; -- this member may not set the role
         end $$;
@@ -155,8 +156,9 @@ public final class Migrations {
                 .replace("{former name}", FunctionPaths.FORMER_NAME)
                 .replace("{latest}", String.valueOf(LATEST))
                 .replace("{after}", String.valueOf(after));
+        var asOwner = AS_OWNER.replace("{functions}", String.join(", ", functions()));
         var parts = new ArrayList<String>();
-        parts.add(new Schema(schema).in(guard + (after > 0 ? AS_OWNER + SCHEMA + FunctionPaths.SAVE : SCHEMA)));
+        parts.add(new Schema(schema).in(guard + (after > 0 ? asOwner + SCHEMA + FunctionPaths.SAVE : SCHEMA)));
         var files = new ArrayList<String>();
         if (after > 0) files.add(GIVE_WAY);
         if (after == FORMAT_1) files.add(CONVERSION);

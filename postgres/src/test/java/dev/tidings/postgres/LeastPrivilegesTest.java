@@ -126,12 +126,13 @@ class LeastPrivilegesTest implements StoreContract {
         var all = Migrations.script("upgraded");
         execute(grants("upgraded"));
         execute("set role " + MIGRATOR + ";" + all.substring(0, all.indexOf("\n-- V10")) + "commit; reset role");
+        execute("create function upgraded.of_an_extension() returns int language sql as 'select 1'");
 
         PostgresStore.of(requireNonNull(administrator), "upgraded").migrate();
 
         PostgresStore.of(requireNonNull(service), "upgraded").verify();
         assertThat(schema.text("select string_agg(distinct proowner::regrole::text, ',') from pg_proc"
-                        + " where pronamespace = 'upgraded'::regnamespace"))
+                        + " where pronamespace = 'upgraded'::regnamespace and proname <> 'of_an_extension'"))
                 .isEqualTo(MIGRATOR);
     }
 
