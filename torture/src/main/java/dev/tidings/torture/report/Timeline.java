@@ -23,26 +23,21 @@ record Timeline(Findings findings, Figures figures) {
     }
 
     private void faults(StringBuilder svg) {
+        line(svg, "<text x=\"%d\" y=\"20\">Each red band is a fault. Point at it for its name.</text>", LEFT);
         for (var fault : findings.struck()) {
             double from = x(Figures.millis(findings.began(), fault.began()) / 1e3);
             double to = x(Figures.millis(findings.began(), fault.mended()) / 1e3);
             line(
                     svg,
                     "<g><title>%d %s: %s</title><rect x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"%d\" fill=\"#d33\""
-                            + " opacity=\"0.2\"/><text x=\"%.1f\" y=\"%d\" transform=\"rotate(-60 %.1f %d)\""
-                            + " font-size=\"8\">%s</text></g>",
+                            + " opacity=\"0.2\"/></g>",
                     fault.number(),
                     fault.kind(),
                     Page.escaped(fault.target()),
                     from,
                     RATE_TOP,
                     Math.max(1.5, to - from),
-                    LATENCY_TOP + HEIGHT - RATE_TOP,
-                    from,
-                    RATE_TOP - 2,
-                    from,
-                    RATE_TOP - 2,
-                    fault.kind());
+                    LATENCY_TOP + HEIGHT - RATE_TOP);
         }
     }
 
