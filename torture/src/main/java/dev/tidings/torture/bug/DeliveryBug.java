@@ -32,7 +32,8 @@ enum DeliveryBug implements SeededBug {
             });
         }
     },
-    STALE_HANDLE("a handle whose channel is gone settles another message", "H3", "reset,kill-consumer") {
+    /** Needs a cut while a consumer works. A reset mostly hits another line, or a consumer that is still starting. */
+    STALE_HANDLE("a handle whose channel is gone settles another message", "H3", "lost-ack,kill-consumer") {
         @Override
         public DefectPatch planting() {
             var mixedUp = new AtomicBoolean();
