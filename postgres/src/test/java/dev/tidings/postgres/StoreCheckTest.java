@@ -250,8 +250,6 @@ class StoreCheckTest {
     /** Returns the script as it was when this was the last migration. */
     private String scriptUpTo(int last) {
         var script = Migrations.script(world.schema());
-        var next = Migrations.script(world.schema(), last);
-        var later = next.substring(next.indexOf("\n-- V"));
-        return script.replace(later, "\ncommit;\n");
+        return script.substring(0, script.indexOf("\n-- V" + (last + 1) + "__")) + "\ncommit;\n";
     }
 }
