@@ -12,9 +12,9 @@
   <description>Auto-configuration for Spring Boot: properties, @Subscribe methods, the publisher, HTTP correlation, health</description>
 
   <properties>
-    <tests.forks>3</tests.forks>
     <!-- The version of Spring Boot 4. Jackson 3.2 needs newer annotations than Spring Boot 3.5 chooses. -->
     <jackson.version>3.1.9</jackson.version>
+    <tests.priority>2</tests.priority>
   </properties>
 
   <dependencyManagement>
@@ -173,6 +173,19 @@
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-database-postgresql</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- The last version with the Apache licence. The starter only asks whether it is there. -->
+      <groupId>org.liquibase</groupId>
+      <artifactId>liquibase-core</artifactId>
+      <version>4.33.0</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

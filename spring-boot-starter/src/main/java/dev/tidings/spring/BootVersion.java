@@ -8,11 +8,6 @@ record BootVersion(int major) {
     static final BootVersion IN_USE =
             new BootVersion(SpringBootVersion.getVersion().startsWith("3.") ? 3 : 4);
 
-    /** Returns the dependencies with which the start creates the tables. */
-    String flywayDependencies() {
-        return (major < 4 ? "flyway-core" : "spring-boot-starter-flyway") + " and flyway-database-postgresql";
-    }
-
     /** Returns whether Boot percent-decodes user, password and vhost in {@code spring.rabbitmq.addresses}. */
     boolean decodesAddresses() {
         return major >= 4;

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.context.annotation.Bean;
@@ -34,15 +35,15 @@ class StoreConfiguration {
         var dataSource = database.dataSource();
         var schema = properties.store().schema();
         var direct = properties.store().listenUrl();
-        var store = store(dataSource, schema);
-        if (direct != null) store = store.listeningOn(OtherConnections.of(dataSource, direct, null, null));
-        new StoreTables(
-                        dataSource,
-                        schema,
-                        migration.getIfAvailable(),
-                        properties.store().migrate())
-                .prepare(store);
-        return store;
+        var tables = new StoreTables(
+                dataSource,
+                schema,
+                migration.getIfAvailable(),
+                properties.store().migrate());
+        return tables.open(connections -> {
+            var store = store(connections, schema);
+            return direct == null ? store : store.listeningOn(OtherConnections.of(dataSource, direct, null, null));
+        });
     }
 
     private static PostgresStore store(DataSource dataSource, String schema) {
@@ -87,15 +88,31 @@ class StoreConfiguration {
         StoreMigration tidingsStoreMigration(Environment environment, ObjectProvider<DataSource> dataSources) {
             var url = environment.getProperty("spring.flyway.url");
             var user = environment.getProperty("spring.flyway.user");
-            if (url == null && user == null) return new FlywayMigration();
             var password = environment.getProperty("spring.flyway.password");
+            var initSql = InitSql.of(environment);
+            boolean usesPool = url == null && user == null;
+            if (usesPool && initSql.script().isBlank()) return new FlywayMigration();
             return (dataSource, schema) -> {
                 boolean isMigratedByApplication = dataSource.equals(dataSources.getIfUnique());
                 if (isMigratedByApplication)
-                    new FlywayMigration(url != null)
-                            .migrate(OtherConnections.of(dataSource, url, user, password), schema);
+                    initSql.around(
+                            usesPool ? dataSource : OtherConnections.of(dataSource, url, user, password),
+                            schema,
+                            session -> new FlywayMigration(url != null).migrate(session, schema));
                 else new FlywayMigration().migrate(dataSource, schema);
             };
+        }
+    }
+
+    /** Migration without a tool. With Liquibase, the application's changelog creates the tables. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingClass({"org.flywaydb.core.Flyway", "liquibase.Liquibase"})
+    @ConditionalOnBooleanProperty(name = "tidings.store.migrate", matchIfMissing = true)
+    static class MigratingAlone {
+
+        @Bean
+        StoreMigration tidingsStoreMigration() {
+            return new BuiltInMigration();
         }
     }
 }

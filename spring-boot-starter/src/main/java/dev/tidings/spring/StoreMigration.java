@@ -7,4 +7,9 @@ import javax.sql.DataSource;
 interface StoreMigration {
 
     void migrate(DataSource dataSource, String schema);
+
+    /** Returns whether the application may start while the database is down, and migrate later. */
+    default boolean canWait() {
+        return false;
+    }
 }

@@ -9,15 +9,16 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.spi.DatabaseOutage;
 import java.sql.SQLException;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of the application's store, which startup creates or checks. Without a migration, startup continues while
- * the database is down.
+ * The tables of the application's store, which startup creates or checks. Without Flyway, startup continues while the
+ * database is down.
  *
  * @param migration null if the tables are created elsewhere
- * @param wanted whether {@code tidings.store.migrate} is set, with or without Flyway
+ * @param wanted whether {@code tidings.store.migrate} is set, with or without Liquibase
  */
 record StoreTables(
         DataSource dataSource, String schema, @Nullable StoreMigration migration, boolean wanted) {
@@ -25,10 +26,37 @@ record StoreTables(
     private static final String WITHOUT_DATABASE = "Set it to false to work without outbox and inbox: events then leave"
             + " before the commit and are handled at least once. Or define your own Store bean.";
 
-    /** @throws ConfigurationException if tables are missing; it names the remedy */
-    void prepare(PostgresStore store) {
-        if (!isThere()) return;
+    /**
+     * Returns a store whose tables are ready, or will be as soon as the database answers.
+     *
+     * @throws ConfigurationException if tables are missing; it names the remedy
+     */
+    PostgresStore open(Function<DataSource, PostgresStore> stores) {
+        var store = stores.apply(dataSource);
+        if (isThere() && tryToMigrate()) verify(store);
+        else if (migration != null) return stores.apply(new DeferredMigration(dataSource, this::migrate));
+        return store;
+    }
+
+    private boolean tryToMigrate() {
+        try {
+            migrate();
+            return true;
+        } catch (UnavailableException e) {
+            if (canWait()) return false;
+            throw e;
+        }
+    }
+
+    private void migrate() {
         if (migration != null) migration.migrate(dataSource, schema);
+    }
+
+    private boolean canWait() {
+        return migration == null || migration.canWait();
+    }
+
+    private void verify(PostgresStore store) {
         try {
             store.verify();
         } catch (MissingTablesException e) {
@@ -48,7 +76,7 @@ record StoreTables(
                     "is true, and the DataSource leads to " + product + ", not to PostgreSQL",
                     WITHOUT_DATABASE);
         } catch (SQLException e) {
-            if (migration == null && isOutage(e)) return false; // Tidings logs it at its start, and waits
+            if (canWait() && isOutage(e)) return false; // Tidings logs it at its start, and waits
             throw new StoreException("cannot read which tables the database has", e);
         }
     }
@@ -76,10 +104,9 @@ record StoreTables(
         if (made == Migrations.latest()) return "";
         if (migration != null)
             return " The migration at this start went to another database or schema: see spring.flyway.url.";
-        return " Or create them at startup: "
-                + (wanted
-                        ? "add Flyway (" + BootVersion.IN_USE.flywayDependencies() + ")."
-                        : "set tidings.store.migrate to true.")
+        return (wanted
+                        ? " With Liquibase, startup leaves the tables to your changelog: add that SQL to it."
+                        : " Or create them at startup: set tidings.store.migrate to true.")
                 + " If they are in another schema, set tidings.store.schema.";
     }
 }

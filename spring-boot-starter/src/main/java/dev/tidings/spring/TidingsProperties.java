@@ -140,7 +140,8 @@ record TidingsProperties(
      *     queue. At least 1d.
      * @param retention Time for which ended sagas, answers to their commands and append ids are kept. At least 1d, and
      *     longer than any saga takes. Default: no limit.
-     * @param migrate Whether startup creates and migrates the tables, if Flyway is on the class path.
+     * @param migrate Whether startup creates and migrates the tables, unless Liquibase is the only migration tool on
+     *     the class path.
      * @param maxWaiting Maximum number of messages that wait in the outbox. Beyond it, publishing throws an
      *     OutboxFullException. 0 means no limit.
      * @param history Whether to keep the history of each message for a week, for './tidings explain'.

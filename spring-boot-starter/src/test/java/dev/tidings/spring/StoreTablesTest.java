@@ -17,16 +17,16 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** How the store gets its tables, and the errors without them. */
+@Tag("faults")
 class StoreTablesTest {
 
     @RegisterExtension
@@ -68,14 +68,6 @@ class StoreTablesTest {
                 .withPropertyValues("tidings.store.migrate=false")
                 .run(context -> assertThat(failureOf(context))
                         .contains("no tables of Tidings", "./tidings schema", "set tidings.store.migrate to true"));
-    }
-
-    @Test
-    void without_flyway_the_error_names_the_dependency() {
-        application()
-                .withClassLoader(new FilteredClassLoader(Flyway.class))
-                .run(context -> assertThat(failureOf(context))
-                        .contains("no tables of Tidings", "./tidings schema", "add Flyway"));
     }
 
     @Test
