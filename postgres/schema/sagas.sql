@@ -1,0 +1,329 @@
+-- Sagas and their participants.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+
+-- One row for each saga. The transaction that advances a saga locks its row.
+create table saga (
+    -- Rises with the time of the start, as far as clocks agree. Lists are sorted by it.
+    id             uuid not null,
+    name           text not null,
+    version        integer not null,
+    -- The business key.
+    key            text not null,
+    status         text not null,
+    reason         text,
+    state          jsonb not null,
+    -- The steps. The view saga_step shows them as rows.
+    progress       jsonb not null,
+    -- When Tidings advances the saga without a message.
+    due_at         timestamptz,
+    -- The pending request of a person or of another service.
+    request        text,
+    request_reason text,
+    correlation_id text not null,
+    revision       bigint not null default 0,
+    -- Failures in a row when the saga was due, with the time and the reason of the last one.
+    failures       integer not null default 0,
+    failed_at      timestamptz,
+    failure        text,
+    begun_at       timestamptz not null default clock_timestamp(),
+    changed_at     timestamptz not null default clock_timestamp(),
+    PRIMARY KEY (id),
+    UNIQUE (name, key),
+    CHECK ((request IS NULL) = (request_reason IS NULL)),
+    CHECK (request = ANY (ARRAY['CANCEL'::text, 'RESUME'::text, 'SKIP'::text, 'RETRY'::text])),
+    CHECK (status = ANY (ARRAY['RUNNING'::text, 'COMPENSATING'::text, 'COMPLETED'::text, 'COMPENSATED'::text,
+        'CANCELLED'::text, 'STUCK'::text]))
+) with (
+    fillfactor = 80,
+    autovacuum_vacuum_scale_factor = 0.01,
+    autovacuum_vacuum_threshold = 5000,
+    autovacuum_vacuum_cost_delay = 0
+);
+
+-- Lists sagas that did not go as planned. The others, which are most, cost nothing here.
+CREATE INDEX saga_aside ON saga (status, id) WHERE status = ANY (ARRAY['COMPENSATING'::text, 'COMPENSATED'::text,
+        'CANCELLED'::text, 'STUCK'::text]);
+
+-- Finds due sagas of a definition.
+CREATE INDEX saga_due ON saga (name, version, due_at) WHERE due_at IS NOT NULL;
+
+CREATE INDEX saga_failing ON saga (name) WHERE failures >= 3;
+
+-- These indexes find stuck and failing sagas. Health checks run all the time, so they must not read the table.
+CREATE INDEX saga_stuck ON saga (name) WHERE status = 'STUCK'::text;
+
+-- Finds sagas of a definition that have not ended.
+CREATE INDEX saga_unended ON saga (name, version, id) WHERE status = ANY (ARRAY['RUNNING'::text, 'COMPENSATING'::text,
+        'STUCK'::text]);
+
+-- The answers that this participant has given for a step. A repeated command gets the same answer.
+create table saga_participation (
+    saga        text not null,
+    step        text not null,
+    begun       boolean not null default false,
+    done_type   text,
+    done        jsonb,
+    undone_type text,
+    undone      jsonb,
+    round       integer not null default 0,
+    PRIMARY KEY (saga, step)
+);
+
+-- The log of each saga.
+create table saga_transition (
+    -- Without a foreign key, because the function that adds this row has just written the saga.
+    saga        uuid not null,
+    revision    bigint not null,
+    at          timestamptz not null default clock_timestamp(),
+    cause       text not null,
+    cause_id    text,
+    from_status text,
+    to_status   text not null,
+    steps       text not null,
+    -- The members of the state that have changed, with their new values.
+    changed     jsonb,
+    PRIMARY KEY (saga, revision)
+);
+
+-- The steps that each saga has reached, for people. Tidings stores them in the saga's row.
+create view saga_step as
+ SELECT s.id AS saga,
+    s.name AS saga_name,
+    s.key AS saga_key,
+    step.name,
+    step.phase,
+    step.commands,
+    step.unanswered,
+    step.round,
+    step.uncertain,
+    step.done,
+    step.sent_at,
+    step.waiting_for,
+    step.wake_at,
+    step.extended
+   FROM saga s
+     CROSS JOIN LATERAL jsonb_to_recordset(s.progress -> 'steps'::text) step(name text, phase text, commands integer, unanswered integer, round integer, uncertain boolean, done boolean, sent_at timestamptz, waiting_for text, wake_at timestamptz, extended boolean);
+
+-- Locks the entry of a participant until the transaction ends, even if there is no entry yet. The query is a statement
+-- of its own, so it sees what the previous holder of the lock has committed.
+create function lock_participation(of_saga text, of_step text)
+    returns SETOF saga_participation
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    perform pg_advisory_xact_lock(
+        hashtextextended('saga_participation'::regclass::oid::text || ' ' || of_step || ' ' || of_saga, 0));
+    return query select * from saga_participation p where p.saga = of_saga and p.step = of_step;
+end $$;
+
+-- Stores a new saga, with a first line in its log if there is a cause. Returns false if this name and key exist
+-- already.
+create function saga_begin(new_id uuid, new_name text, new_version integer, new_key text, new_status text,
+        new_reason text, new_state jsonb, new_progress jsonb, new_due timestamptz, new_correlation text, cause text,
+        cause_id text, steps text)
+    returns boolean
+    language plpgsql
+    set search_path = tidings
+as $$
+begin
+    insert into saga (id, name, version, key, status, reason, state, progress, due_at, correlation_id)
+    values (new_id, new_name, new_version, new_key, new_status, new_reason, new_state, new_progress, new_due, new_correlation)
+        on conflict (name, key) do nothing;
+    if not found then
+        return false;
+    end if;
+    if cause is not null then
+        insert into saga_transition (saga, revision, cause, cause_id, to_status, steps)
+        values (new_id, 0, cause, cause_id, new_status, steps);
+    end if;
+    return true;
+end $$;
+
+-- Stores a saga that this transaction has locked, with a line in its log if there is a cause. Returns false if its
+-- revision has changed.
+--
+-- A request that is not applied stays, and makes the saga due. An earlier due_at in the future also stays: a needless
+-- check costs less than a change of every index.
+create function saga_change(changed_id uuid, read_revision bigint, heard boolean, new_status text, new_reason text,
+        new_state jsonb, new_progress jsonb, new_due timestamptz, cause text, cause_id text, from_status text,
+        steps text)
+    returns boolean
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+declare
+    before_state jsonb;
+begin
+    update saga s
+       set status = new_status, reason = new_reason, state = new_state, progress = new_progress,
+           due_at = case when s.request is not null and not heard then clock_timestamp()
+                         when s.due_at > clock_timestamp() and s.due_at < new_due then s.due_at
+                         else new_due end,
+           request = case when not heard then s.request end, request_reason = case when not heard then s.request_reason end,
+           revision = s.revision + 1, changed_at = clock_timestamp(), failures = 0, failed_at = null, failure = null
+      from saga before
+     where s.id = changed_id and s.revision = read_revision and before.id = s.id
+ returning before.state into before_state;
+    if not found then
+        return false;
+    end if;
+    if cause is not null then
+        insert into saga_transition (saga, revision, cause, cause_id, from_status, to_status, steps, changed)
+        values (changed_id, read_revision + 1, cause, cause_id, from_status, new_status, steps,
+                case when before_state <> new_state then
+                    (select jsonb_object_agg(n.key, n.value) from jsonb_each(new_state) n
+                      where before_state -> n.key is distinct from n.value) end);
+    end if;
+    return true;
+end $$;
+
+-- Stores the timers of sagas, and returns their number. It skips a saga that has changed since it was read, that has a
+-- request, or that another transaction has locked. So it never waits, and takes part in no deadlock.
+create function saga_change_timers(ids uuid[], read_revisions bigint[], progresses text[], dues timestamptz[])
+    returns integer
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off
+as $$
+declare
+    free uuid[];
+begin
+    free := array(select s.id from saga s
+                   where s.id = any(ids) and s.revision = read_revisions[array_position(ids, s.id)] and s.request is null
+                     for update skip locked);
+    update saga s
+       set progress = progresses[array_position(ids, s.id)]::jsonb, due_at = dues[array_position(ids, s.id)],
+           revision = s.revision + 1, changed_at = clock_timestamp(), failures = 0, failed_at = null, failure = null
+     where s.id = any(free);
+    return cardinality(free);
+end $$;
+
+-- Returns a saga by its id.
+create function saga_find(of_id uuid)
+    returns SETOF saga
+    language plpgsql stable
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    return query select * from saga s where s.id = of_id;
+end $$;
+
+-- Returns a saga by its name and key.
+create function saga_find(of_name text, of_key text)
+    returns SETOF saga
+    language plpgsql stable
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    return query select * from saga s where s.name = of_name and s.key = of_key;
+end $$;
+
+-- Returns a saga by its id, and locks it until the transaction ends.
+create function saga_lock(of_id uuid, skips_locked boolean)
+    returns SETOF saga
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    if skips_locked then
+        return query select * from saga s where s.id = of_id for update skip locked;
+    else
+        return query select * from saga s where s.id = of_id for update;
+    end if;
+end $$;
+
+-- Returns the sagas with these ids that no other transaction has locked, and locks them until the transaction ends.
+create function saga_lock_free(ids uuid[])
+    returns SETOF saga
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set jit = off
+        set plan_cache_mode = force_generic_plan
+as $$
+begin
+    return query select * from saga s where s.id = any(ids) for update skip locked;
+end $$;
+
+-- Returns whether a command is still in the outbox.
+create function saga_may_wait(of_source text, of_id text)
+    returns boolean
+    language plpgsql stable
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    return exists (select from outbox o where o.must_route and o.source = of_source and o.message_id = of_id);
+end $$;
+
+-- Returns the sagas of these definitions that are due first. from_due skips earlier ones, as in scheduled_move.
+create function saga_next(names text[], versions integer[], from_due timestamptz, row_limit integer)
+    returns TABLE(id uuid, due_at timestamptz)
+    language plpgsql stable
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan set enable_sort = off
+as $$
+#variable_conflict use_column
+begin
+    return query
+    select first.id, first.due_at
+      from unnest(names, versions) d(name, version)
+     cross join lateral (select each.id, each.due_at from saga each
+                          where each.name = d.name and each.version = d.version and each.due_at >= from_due
+                          order by each.due_at limit row_limit) first
+     order by first.due_at limit row_limit;
+end $$;
+
+-- Records a failure, and postpones the saga. The pause doubles with each failure in a row, up to 64 times. Nothing
+-- changes if another transaction has locked the saga.
+create function saga_put_off(of_id uuid, pause_ms bigint, why text)
+    returns void
+    language plpgsql
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    perform saga_lock(of_id, true);
+    if found then
+        -- coalesce keeps the planner from using the index on due_at instead of the key.
+        update saga s
+           set due_at = clock_timestamp() + pause_ms * (1 << least(s.failures, 6)) * interval '1 ms',
+               failures = s.failures + 1, failed_at = clock_timestamp(), failure = why
+         where s.id = of_id and coalesce(s.due_at, 'infinity') <> 'infinity';
+    end if;
+end $$;
+
+-- Returns the timers of sagas that have not ended, and have neither a request nor a failure. It locks nothing:
+-- saga_change_timers checks the revisions.
+-- "offset 0" keeps the planner from using the index of all sagas that have not ended.
+create function saga_timers(ids uuid[])
+    returns TABLE(id uuid, name text, version integer, revision bigint, progress jsonb, due_at timestamptz)
+    language plpgsql stable
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off
+as $$
+#variable_conflict use_column
+begin
+    return query
+    select s.id, s.name, s.version, s.revision, s.progress, s.due_at
+      from (select * from saga where id = any(ids) offset 0) s
+     where s.request is null and s.failures = 0 and s.status in ('RUNNING', 'COMPENSATING', 'STUCK');
+end $$;
+
+-- Returns the commands that are still in the outbox, as saga_may_wait does for one.
+create function saga_waiting_commands(of_source text, ids text[])
+    returns SETOF text
+    language plpgsql stable
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off set jit = off
+as $$
+begin
+    return query
+    select wanted.id from unnest(ids) wanted (id)
+     cross join lateral (select from outbox o
+                          where o.must_route and o.source = of_source and o.message_id = wanted.id limit 1) waiting;
+end $$;

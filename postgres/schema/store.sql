@@ -1,0 +1,104 @@
+-- Functions for the whole schema.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+
+-- Planner hints for the functions that read tables, in one place.
+--
+-- Each function finds its rows by an index. While a table is small or its statistics are old, the planner may prefer to
+-- read all of it, and the table may have a million rows a minute later. So scans of whole tables are off, and joins
+-- that need them. The hints need jit = off: up to PostgreSQL 17, a hint raises the estimated cost of a plan, and
+-- PostgreSQL compiles expensive plans at each call.
+--
+-- "create or replace function" removes these settings. A migration that replaces a function calls this procedure again.
+create procedure hint_planner()
+    language plpgsql
+    set search_path = tidings
+as $$
+declare
+    f regprocedure;
+begin
+    for f in
+        -- By name, because the schema may hold functions of other programs.
+        select p.oid from pg_proc p
+         where p.pronamespace = current_schema()::regnamespace and p.proname = any(array[
+               'outbox_claim', 'outbox_remove', 'outbox_free', 'outbox_hold', 'outbox_free_stranded',
+               'scheduled_move', 'scheduled_cancel', 'inbox_lookup', 'inbox_forget_rest',
+               'unhandled_is_blocked', 'unhandled_due', 'unhandled_claim', 'unhandled_renew', 'unhandled_release',
+               'unhandled_retry_now', 'unhandled_fail', 'unhandled_recall', 'unhandled_settle', 'unhandled_next',
+               'unhandled_promote', 'unhandled_discard', 'unhandled_purge',
+               'saga_change', 'saga_lock', 'saga_find', 'saga_next', 'saga_put_off', 'saga_may_wait', 'lock_participation',
+               'needs_attention', 'backlogs'])
+    loop
+        execute format('alter function %s set enable_seqscan = off', f);
+        execute format('alter function %s set enable_bitmapscan = off', f);
+        execute format('alter function %s set enable_mergejoin = off', f);
+        execute format('alter function %s set enable_hashjoin = off', f);
+        execute format('alter function %s set jit = off', f);
+        execute format('alter function %s set plan_cache_mode = force_generic_plan', f);
+    end loop;
+end $$;
+revoke all on procedure hint_planner() from public;
+
+-- Raises an error, so that a commit which was sent with the statement does not run.
+create function store_fail(why text)
+    returns boolean
+    language plpgsql
+as $$
+begin
+    raise exception '%', why;
+end $$;
+
+-- Raises each sequence that is behind its table, and returns the names of these sequences. It never lowers one.
+--
+-- It reads only rows above each sequence, so deleted rows cost nothing. "scheduled" has no index for its sequence, and
+-- is read whole only if its last row is ahead. A locked table is left for the next call: nobody can add to it meanwhile.
+create function store_raise_sequences()
+    returns SETOF text
+    language plpgsql security definer
+    set enable_seqscan = off set enable_bitmapscan = off set jit = off set lock_timeout = 0 set search_path = tidings,
+        pg_temp
+as $$
+declare
+    counter regclass;
+    highest text;
+    drawn bigint;
+    needed bigint;
+begin
+    for counter, highest in
+        select ('outbox_id_' || n::text)::regclass, 'select max(id) from outbox where id > $1 and lane = ' || n::text
+          from generate_series(0, 63) n
+        union all
+        select 'event_position', 'select greatest((select max(position) from event where position > $1),
+                                                  (select max(position) from event_projection))'
+        union all
+        select pg_get_serial_sequence('unhandled', 'id')::regclass, 'select max(id) from unhandled where id > $1'
+        union all
+        select pg_get_serial_sequence('scheduled', 'seq')::regclass, $query$
+               select max(seq) from scheduled
+                where $1 < (select seq from scheduled where due_at > case when $1 = 0 then '-infinity' else now() end
+                             order by due_at desc, seq desc limit 1)$query$
+    loop
+        begin
+            set local lock_timeout to '100ms';
+            drawn := coalesce(pg_sequence_last_value(counter), 0);
+            execute highest into needed using drawn;
+        exception when lock_not_available then
+            continue;
+        end;
+        continue when needed is null or needed <= drawn;
+        -- Another session may have raised the sequence and drawn from it meanwhile.
+        set local lock_timeout to 0;
+        perform pg_advisory_xact_lock(hashtext('tidings sequences'), 'outbox'::regclass::oid::int);
+        -- After "restart with", a sequence shows its value only when one is drawn.
+        if needed > coalesce(pg_sequence_last_value(counter), nextval(counter)) then
+            perform setval(counter, needed);
+            return next counter::text;
+        end if;
+    end loop;
+end $$;
+revoke all on function store_raise_sequences() from public;
+
+-- Returns the number of the last migration that has run. Each migration replaces it.
+create function store_version()
+    returns integer
+    language sql immutable
+as $$select 21$$;
