@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The start on the tables that Flyway created for a release. */
+@Tag("faults")
 class ReleasedTablesTest {
 
     @RegisterExtension
@@ -25,7 +27,7 @@ class ReleasedTablesTest {
     final Harbour harbour = new Harbour();
 
     @ParameterizedTest
-    @ValueSource(strings = {"5072611", "9e1fd961"})
+    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e"})
     void startup_upgrades_the_tables_of_a_release(String release) throws IOException {
         restore(release);
 

@@ -5,12 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.PublishOptions;
 import dev.tidings.Tidings;
+import dev.tidings.Trouble;
 import dev.tidings.contracts.ContractFolder;
+import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.stored.Depot.Audited;
 import dev.tidings.e2e.stored.Depot.Moved;
 import dev.tidings.e2e.stored.Depot.Placed;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.job.Jobs;
+import dev.tidings.operations.job.Verb;
+import dev.tidings.operations.subscription.Subscriptions;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.saga.SagaRequest;
@@ -35,6 +41,7 @@ final class DumpWriter {
         var writer = new DumpWriter(Sql.at(arguments[0]));
         writer.createTables();
         writer.writeEvents(Path.of(arguments[1]));
+        writer.writeOperations();
         writer.writeMessages();
     }
 
@@ -69,14 +76,36 @@ final class DumpWriter {
         }
     }
 
+    private void writeOperations() throws Exception {
+        try (var tidings = Scales.in(application(InMemoryBroker.create()), true).build()) {
+            tidings.start();
+            for (var parcel : List.of("heavy", "light")) Scales.weigh(tidings, parcel);
+            awaitRows(2, "tidings.unhandled where state = 'DEAD'");
+            awaitRows(1, "tidings.recurrence");
+        }
+        var service = new Service("depot", sql.dataSource(), "tidings");
+        new Subscriptions(service).pause(Scales.QUEUE, "operator", "a repair");
+        new Subscriptions(service).resume(Scales.QUEUE, "operator", "repaired");
+        var jobs = new Jobs(service);
+        jobs.count(Scales.JOB, Verb.REPLAY, UnhandledFilter.ALL.queue(Scales.QUEUE), "operator");
+        jobs.start(Scales.JOB, "operator", "the scales work again", ReplayPace.DEFAULT);
+        // An instance deletes its note at a stop. This one stands for a killed instance.
+        var trouble = new Trouble("tick-fails", "count", 1, null, "not now");
+        PostgresStore.of(sql.dataSource()).troubles().note("killed", List.of(trouble), Depot.SOON);
+    }
+
     private void writeMessages() throws Exception {
         var broker = InMemoryBroker.create();
-        try (var tidings = application(broker).build()) {
+        try (var tidings = application(broker)
+                .types(Scales.Weighed.class)
+                .propagate("tenant", "x-tenant")
+                .build()) {
             tidings.start();
             failMessages(tidings);
             runSagas(tidings);
             awaitRows(2, "tidings.outbox");
             broker.stop();
+            Scales.weigh(tidings, "unsent");
             publishWithIds(tidings); // duplicates, which only the keys in the inbox reveal
             tidings.inTransaction(tx -> {
                 tx.publishAll(List.of(new Moved("waiting", 1), new Moved("waiting", 2)));
@@ -99,7 +128,7 @@ final class DumpWriter {
             tx.publish(new Moved("discarded", 1));
         });
         awaitRows(2, "tidings.outbox where held_until is not null");
-        awaitRows(5, "tidings.unhandled");
+        awaitRows(5, "tidings.unhandled where queue = 'moves'");
         awaitRows(3, "public.effect where what like 'handled %'");
     }
 

@@ -12,6 +12,7 @@ final class Dumps implements AutoCloseable {
 
     static final String FORMAT_1 = "5072611";
     static final String FORMAT_2 = "9e1fd961";
+    static final String FORMAT_3 = "afad1c8e";
 
     private final EmbeddedDatabase server;
 

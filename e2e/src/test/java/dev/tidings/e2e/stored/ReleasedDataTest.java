@@ -2,6 +2,7 @@ package dev.tidings.e2e.stored;
 
 import static dev.tidings.e2e.stored.Dumps.FORMAT_1;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_2;
+import static dev.tidings.e2e.stored.Dumps.FORMAT_3;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,10 +15,15 @@ import dev.tidings.e2e.stored.Wallets.Charged;
 import dev.tidings.eventstore.Boundary;
 import dev.tidings.eventstore.Tag;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.job.Job;
+import dev.tidings.operations.job.JobRunner;
+import dev.tidings.operations.job.Jobs;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -27,8 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The current version finishes the work in the dump of each release. {@link DumpWriter} says what waits there. */
+@org.junit.jupiter.api.Tag("faults")
 class ReleasedDataTest {
 
     /** Selects the effects on each subject, in their order. */
@@ -66,7 +74,7 @@ class ReleasedDataTest {
     }
 
     static Stream<Arguments> upgrades() {
-        return Stream.of(FORMAT_1, FORMAT_2)
+        return Stream.of(FORMAT_1, FORMAT_2, FORMAT_3)
                 .flatMap(release -> Stream.of(Way.values()).map(way -> Arguments.of(release, way)));
     }
 
@@ -92,9 +100,10 @@ class ReleasedDataTest {
                         "CANCELLED: cancelled unwanted");
     }
 
-    @Test
-    void streams_and_projections_continue() throws Exception {
-        var sql = upgraded(FORMAT_2, Way.MIGRATE);
+    @ParameterizedTest
+    @ValueSource(strings = {FORMAT_2, FORMAT_3})
+    void streams_and_projections_continue(String release) throws Exception {
+        var sql = upgraded(release, Way.MIGRATE);
 
         try (var tidings =
                 Wallets.in(application()).project(Wallets.statements(false)).build()) {
@@ -108,9 +117,10 @@ class ReleasedDataTest {
         }
     }
 
-    @Test
-    void tags_snapshots_and_personal_data_read_back() throws Exception {
-        var sql = upgraded(FORMAT_2, Way.MIGRATE);
+    @ParameterizedTest
+    @ValueSource(strings = {FORMAT_2, FORMAT_3})
+    void tags_snapshots_and_personal_data_read_back(String release) throws Exception {
+        var sql = upgraded(release, Way.MIGRATE);
 
         try (var tidings = Wallets.in(application()).build()) {
             tidings.start();
@@ -128,13 +138,38 @@ class ReleasedDataTest {
         }
     }
 
-    @Test
-    void contract_files_still_describe_their_records() {
-        var contracts = ContractFolder.at(Dumps.file(FORMAT_2, "contracts"));
+    @ParameterizedTest
+    @ValueSource(strings = {FORMAT_2, FORMAT_3})
+    void contract_files_still_describe_their_records(String release) {
+        var contracts = ContractFolder.at(Dumps.file(release, "contracts"));
 
         contracts.verify(CloudEventsJson.format(), Charged.class, Depot.Moved.class, Depot.Charge.class);
 
         assertThat(contracts.versions("wallet.charged")).hasSize(1);
+    }
+
+    @Test
+    void a_bulk_job_missed_ticks_and_messages_with_a_context_continue() throws Exception {
+        var sql = upgraded(FORMAT_3, Way.MIGRATE);
+        // The dump grows older than the retention of these rows.
+        sql.run("update tidings.operator_job set moved_at = now(); update tidings.operator_audit set at = now()");
+        var service = new Service("depot", pool, "tidings");
+        var missedTicks = "public.effect where what like 'tick %' and what < 'tick "
+                + Instant.now().minusSeconds(120) + "'";
+
+        try (var tidings = Scales.in(application(), false).build();
+                var runner = new JobRunner(() -> List.of(service))) {
+            tidings.start();
+            runner.start();
+
+            await().until(() -> new Jobs(service).find(Scales.JOB).orElseThrow().state(), Job.State.DONE::equals);
+            await().untilAsserted(() ->
+                    assertThat(sql.texts(EFFECTS)).contains("heavy: acme", "light: acme", "unsent: acme"));
+            await().until(() -> sql.count(missedTicks) > 0);
+        }
+
+        assertThat(sql.texts("select why || ': ' || count from tidings.operator_audit order by id"))
+                .containsExactly("a repair: 1", "repaired: 1", "the scales work again: 2");
     }
 
     private Sql upgraded(String release, Way way) throws Exception {
@@ -148,7 +183,7 @@ class ReleasedDataTest {
     }
 
     private static void actAsOperator(Tidings tidings) {
-        var dead = tidings.deadLetters().list(UnhandledFilter.ALL, 0, 10);
+        var dead = tidings.deadLetters().list(UnhandledFilter.ALL.queue("moves"), 0, 10);
         assertThat(dead).hasSize(1);
         assertThat(tidings.deadLetters().replay(dead.getFirst().id())).isTrue();
 
@@ -165,7 +200,7 @@ class ReleasedDataTest {
         return sql.count("tidings.saga where status in ('RUNNING', 'COMPENSATING', 'STUCK')") == 0
                 && sql.count("tidings.outbox") == 0
                 && broker.queues().stream().allMatch(queue -> broker.waiting(queue) + broker.unsettled(queue) == 0)
-                && sql.count("tidings.unhandled where state <> 'DISCARDED'") == 0;
+                && sql.count("tidings.unhandled where state <> 'DISCARDED' and queue <> '" + Scales.QUEUE + "'") == 0;
     }
 
     private static Charged last(Tidings tidings, String wallet) {

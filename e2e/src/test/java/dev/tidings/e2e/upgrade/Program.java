@@ -21,7 +21,7 @@ record Program(Class<?> main, List<String> classPath) {
     /** Compiles the service against a release. No current class is on its class path. */
     static Program of(Release release, Class<?> main) throws IOException, InterruptedException {
         release.build();
-        var directory = Tools.emptied(Path.of("target/rehearsal", release.commit()));
+        var directory = Tools.emptied(Path.of("target/rehearsal", release.name()));
         var sources =
                 Files.createDirectories(directory.resolve(main.getPackageName().replace('.', '/')));
         for (var source : Tools.files(SOURCES, ".java")) {

@@ -47,16 +47,11 @@ class RehearsalTest {
     private static final List<String> DEPARTMENTS = List.of("sales", "warehouse");
     private static final Program CURRENT_DEPARTMENT = Program.current(Department.class);
 
-    private static Program previousShop;
-    private static Program firstDepartment;
-
     @AutoClose
     private static EmbeddedDatabase database;
 
     @BeforeAll
-    static void prepare(@TempDir Path directory) throws Exception {
-        previousShop = Program.of(Release.PREVIOUS, WholeShop.class);
-        firstDepartment = Program.of(Release.FIRST, Department.class);
+    static void prepare(@TempDir Path directory) {
         database = EmbeddedDatabase.at(directory)
                 .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
@@ -65,8 +60,19 @@ class RehearsalTest {
 
     @Test
     void an_upgrade_and_a_rollback_under_load_lose_and_repeat_nothing() throws Exception {
-        try (var stage = new Stage("upgrade_and_rollback", database)) {
-            var oldJars = "/releases/" + Release.PREVIOUS.commit();
+        upgradeAndRollBack(Release.PREVIOUS);
+    }
+
+    @Test
+    @Tag("release-versions")
+    void an_upgrade_may_skip_a_release() throws Exception {
+        upgradeAndRollBack(Release.SECOND);
+    }
+
+    private static void upgradeAndRollBack(Release release) throws Exception {
+        var previousShop = Program.of(release, WholeShop.class);
+        try (var stage = new Stage("upgrade_from_" + release.name().replace('-', '_'), database)) {
+            var oldJars = "/releases/" + release.name();
             var copies = stage.collect("order.events", "order.placed");
             assertThat(stage.start("old", previousShop)).contains(oldJars);
             stage.ledger().placeUpTo(Integer.MAX_VALUE);
@@ -94,8 +100,10 @@ class RehearsalTest {
 
     @ParameterizedTest
     @CsvSource({"sales, warehouse", "warehouse, sales"})
+    @Tag("release-versions")
     void a_service_of_the_first_release_exchanges_events_commands_and_replies(String old, String current)
             throws Exception {
+        var firstDepartment = Program.of(Release.FIRST, Department.class);
         try (var stage = new Stage("first_release_as_" + old, database)) {
             stage.start("old " + old, firstDepartment, old);
             stage.start("new " + current, CURRENT_DEPARTMENT, current);
@@ -105,7 +113,9 @@ class RehearsalTest {
     }
 
     @Test
+    @Tag("release-versions")
     void current_services_take_over_the_queues_and_messages_of_the_first_release() throws Exception {
+        var firstDepartment = Program.of(Release.FIRST, Department.class);
         try (var stage = new Stage("takeover", database)) {
             for (var name : DEPARTMENTS) stage.start("old " + name, firstDepartment, name);
             try (var channel = stage.channel()) {

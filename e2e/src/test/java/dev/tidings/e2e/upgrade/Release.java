@@ -16,13 +16,14 @@ import java.util.TreeMap;
  *
  * @param modules the modules that the tests need
  */
-record Release(String commit, List<String> modules) {
+record Release(String name, String commit, List<String> modules) {
 
     private static final List<String> OF_A_SERVICE = List.of("core", "json", "rabbitmq", "postgres");
     private static final Path BUILDS = Tools.ROOT.resolve("target/releases");
 
     /** Has other packages and other tables. It shares only the broker with the current code. */
     static final Release FIRST = new Release(
+            "preview-1",
             "5072611",
             List.of(
                     "core",
@@ -35,16 +36,19 @@ record Release(String commit, List<String> modules) {
                     "spring-boot-starter"));
 
     /** Runs on the same tables as the current code. */
-    static final Release PREVIOUS = new Release("9e1fd961", OF_A_SERVICE);
+    static final Release SECOND = new Release("preview-2", "9e1fd961", OF_A_SERVICE);
+
+    /** The newest release. It runs on the same tables too. */
+    static final Release PREVIOUS = new Release("preview-3", "afad1c8e", OF_A_SERVICE);
 
     /** Builds the release unless it is built. Without its commit, skips the test or, if releases are required, fails. */
     void build() throws IOException, InterruptedException {
-        var lock = Files.createDirectories(BUILDS).resolve(commit + ".lock");
+        var lock = Files.createDirectories(BUILDS).resolve(name + ".lock");
         try (var channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.lock(); // tests run in several JVMs
             var built = directory().resolve("built-" + String.join("-", modules));
             if (Files.exists(built)) return;
-            var log = BUILDS.resolve(commit + ".log");
+            var log = BUILDS.resolve(name + ".log");
             unpack(log);
             // The first release has no property that turns Error Prone off.
             var pom = directory().resolve("pom.xml");
@@ -86,7 +90,7 @@ record Release(String commit, List<String> modules) {
     }
 
     Path directory() {
-        return BUILDS.resolve(commit);
+        return BUILDS.resolve(name);
     }
 
     /** Returns the jars that a service needs, with the dependencies in the versions of this release. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the recipe once, as the guide says, on a project with source of the first release. */
-@Tag("faults")
+@Tag("release-versions")
 class SourceUpgradeTest {
 
     private static final Path OLD = Release.FIRST.directory();

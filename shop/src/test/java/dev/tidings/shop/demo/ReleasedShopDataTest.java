@@ -39,7 +39,7 @@ class ReleasedShopDataTest {
             "doomed", "REJECTED");
 
     @ParameterizedTest
-    @ValueSource(strings = {"5072611", "9e1fd961"})
+    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e"})
     void the_shop_shows_the_data_of_a_release_and_ends_its_orders(String release, @TempDir Path directory)
             throws Exception {
         var files = Path.of("..", "compatibility", release);
