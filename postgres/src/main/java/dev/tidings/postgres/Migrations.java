@@ -133,7 +133,7 @@ public final class Migrations {
      * <p>With JDBC, prefer {@link PostgresStore#migrate()}. If a client dies after it has sent the whole script at once,
      * the locks can stay until the running statement ends.
      *
-     * @param after the number of the last migration that has run, 0 for none; 5 for the tables of release 5072611
+     * @param after the number of the last migration that has run, 0 for none; 5 for the tables of preview 1
      */
     public static String script(String schema, int after) {
         return "begin;\n" + statements(schema, after) + "\ncommit;\n";

@@ -30,7 +30,7 @@ final class RetireQueue implements Callable<Integer> {
 
     @Option(
             names = "--earlier-release",
-            description = "Delete only the announcements of Tidings 9e1fd961, after its last instance has stopped.")
+            description = "Delete only the announcements of Tidings preview 2, after its last instance has stopped.")
     private boolean earlierRelease;
 
     RetireQueue(Store store) {

@@ -80,7 +80,7 @@ public final class ContractRoutes {
                         })
                 .requiredField("service", "string", "The name of the service.")
                 .requiredField("queue", "string", "The name of the queue.")
-                .field("earlierRelease", "boolean", "Delete only the announcements of Tidings 9e1fd961.")
+                .field("earlierRelease", "boolean", "Delete only the announcements of Tidings preview 2.")
                 .why()
                 .refuses(409, "The service has no records of the queue.")
                 .returns("{\"queue\": \"mails.queue\", \"retired\": true}");
