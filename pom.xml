@@ -37,6 +37,7 @@
     <module>torture</module>
     <module>e2e</module>
     <module>benchmarks</module>
+    <module>maven-extension</module>
   </modules>
 
   <properties>
@@ -83,17 +84,19 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
     <jacoco.version>0.8.15</jacoco.version>
-    <!-- Generated code is excluded by its path too, because JMH does not mark it. The launcher's builds replace this argument: they need no checks. -->
+    <!-- Generated code is excluded by its path too, because JMH does not mark it. -->
     <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</compiler.checks>
 
-    <!-- Tests that need a private RabbitMQ node run with -Prabbitmq; `./tidings test` does. It has an option for
-         those with the tag "faults". -Dtests.excluded=none runs all. -->
-    <tests.excluded>rabbitmq | faults</tests.excluded>
-    <tests.on-rabbitmq>false</tests.on-rabbitmq>
-    <!-- No test lives long enough for the second compiler to pay, nor has a heap for several collectors, but for those that
-         only compute. -->
-    <tests.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.compiler>
+    <!-- `./tidings test` selects a tier: see CONTRIBUTING.md. Maven alone runs the first, with RabbitMQ if -Prabbitmq is
+         given. -Dtests.excluded=none runs all tests. -->
+    <tests.release>release-versions | release-contracts | release-examples | release-browser | release-prometheus | release-planted | release-tools | release-large</tests.release>
+    <tests.excluded>rabbitmq | faults | ${tests.release}</tests.excluded>
+    <!-- No test lives long enough for the second compiler to pay, nor has a heap for several collectors. Verifying the
+         classes would take a tenth of a test's start. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.compiler>
     <tests.forks>1</tests.forks>
+    <!-- Modules with long tests have a higher one, and start first. -->
+    <tests.priority>0</tests.priority>
     <tests.jvm/>
     <!-- Set by the profile coverage. -->
     <jacoco.argLine/>
@@ -208,29 +211,6 @@
           <version>3.15.0</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <!-- processing: Spring's metadata processor claims only its own annotations.
-                   path: some jars name others in their manifests that nobody has. -->
-              <arg>-Xlint:all,-processing,-path</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>${compiler.checks}</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -311,6 +291,14 @@
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <java>
+              <palantirJavaFormat>
+                <version>${palantir-java-format.version}</version>
+              </palantirJavaFormat>
+              <removeUnusedImports/>
+            </java>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.jacoco</groupId>
@@ -376,24 +364,49 @@
 
   <profiles>
     <profile>
-      <!-- The formatter parses with the compiler of the JDK that runs Maven: an older one does not know our Java. -->
-      <id>format</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
+      <!-- `./tidings check`. It has its own directory, because the compiler skips sources whose classes exist. -->
+      <id>check</id>
+      <modules>
+        <module>examples</module>
+      </modules>
       <build>
+        <directory>${project.basedir}/target/check</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <showWarnings>true</showWarnings>
+                <compilerArgs>
+                  <!-- processing: Spring's metadata processor claims only its own annotations.
+                       path: some jars name others in their manifests that nobody has. -->
+                  <arg>-Xlint:all,-processing,-path</arg>
+                  <arg>-Werror</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <arg>${compiler.checks}</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <configuration>
-              <java>
-                <palantirJavaFormat>
-                  <version>${palantir-java-format.version}</version>
-                </palantirJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <id>format</id>
@@ -411,8 +424,7 @@
       <!-- Adds the tests on private RabbitMQ nodes. -->
       <id>rabbitmq</id>
       <properties>
-        <tests.excluded>faults</tests.excluded>
-        <tests.on-rabbitmq>true</tests.on-rabbitmq>
+        <tests.excluded>faults | ${tests.release}</tests.excluded>
       </properties>
     </profile>
     <profile>

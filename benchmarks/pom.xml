@@ -31,6 +31,7 @@
     <spring-modulith.version>2.1.1</spring-modulith.version>
     <transaction-outbox.version>4.2.268</transaction-outbox.version>
     <xchart.version>3.8.8</xchart.version>
+    <tests.priority>1</tests.priority>
   </properties>
 
   <dependencyManagement>

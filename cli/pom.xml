@@ -11,6 +11,10 @@
   <name>Tidings: command line</name>
   <description>The operator's tool: looks at broker and database, prints the schema</description>
 
+  <properties>
+    <tests.priority>1</tests.priority>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>

@@ -11,6 +11,10 @@
   <name>Tidings: console</name>
   <description>Web pages and a JSON API for the people who run the services</description>
 
+  <properties>
+    <tests.priority>1</tests.priority>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>

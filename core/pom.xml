@@ -11,11 +11,6 @@
   <name>Tidings: core</name>
   <description>The patterns and their ports: messages, publishing, subscriptions, the consumer pipeline</description>
 
-  <properties>
-    <tests.compiler>-XX:+UseParallelGC</tests.compiler>
-    <tests.forks>2</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

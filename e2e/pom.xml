@@ -20,6 +20,7 @@
     <tests.longest>1800</tests.longest>
     <!-- Starts the longest tests early: those in the package faults, and ShopOnRabbitTest. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <tests.priority>3</tests.priority>
   </properties>
 
   <dependencies>
@@ -146,9 +147,8 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${tests.on-rabbitmq}</skip>
               <target>
-                <echo level="warning">The tests on RabbitMQ did not run: use ./tidings test (or mvn -Prabbitmq verify with rabbitmq-server installed).</echo>
+                <echo level="warning">Not run: formatter, linters, null checks, and the tests with these tags: ${tests.excluded}. Use ./tidings check and ./tidings test.</echo>
               </target>
             </configuration>
           </execution>
@@ -156,35 +156,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Warns if the profile "format" is not active. -->
-      <id>unformatted</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>say-that-the-format-was-not-checked</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <echo level="warning">The format was not checked: that needs Maven on a JDK of 21 or newer, and this is ${java.version}.</echo>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -7,19 +7,11 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <!-- The examples do not know this file, and the library's build does not include it. It builds them in one process,
-       and compiles their sources once more with the checks of this repository. ExamplesTest runs it. -->
+  <!-- The examples do not know this file. It builds them in one process, for ExamplesTest. For `./tidings check`, it
+       compiles their sources with the checks of this repository instead. -->
   <artifactId>tidings-examples</artifactId>
   <packaging>pom</packaging>
   <name>Tidings: examples</name>
-
-  <modules>
-    <module>plain-java</module>
-    <module>spring-jpa</module>
-    <module>beside-spring-amqp</module>
-    <module>saga</module>
-    <module>event-store</module>
-  </modules>
 
   <properties>
     <compiler.checks>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity</compiler.checks>
@@ -70,37 +62,55 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java>
-            <includes>
-              <include>*/src/*/java/**/*.java</include>
-            </includes>
-          </java>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>check-all-examples</id>
-            <phase>compile</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
+  <profiles>
+    <profile>
+      <id>projects</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <modules>
+        <module>plain-java</module>
+        <module>spring-jpa</module>
+        <module>beside-spring-amqp</module>
+        <module>saga</module>
+        <module>event-store</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>check</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
             <configuration>
-              <compileSourceRoots>${project.basedir}</compileSourceRoots>
-              <includes>
-                <include>*/src/*/java/**/*.java</include>
-              </includes>
+              <java>
+                <includes>
+                  <include>*/src/*/java/**/*.java</include>
+                </includes>
+              </java>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-all-examples</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.basedir}</compileSourceRoots>
+                  <includes>
+                    <include>*/src/*/java/**/*.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

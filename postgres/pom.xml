@@ -75,32 +75,34 @@
   </dependencies>
 
   <properties>
-    <tests.forks>4</tests.forks>
+    <tests.forks>2</tests.forks>
     <!-- Starts the longest tests early: CrashMatrixTest and DebianPlansTest. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- For the testkit's simulation. -->
     <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</tests.jvm>
+    <tests.priority>3</tests.priority>
   </properties>
 
   <build>
     <plugins>
       <plugin>
-        <!-- Deletes old copies of migrations. Flyway would find a renamed one twice. -->
-        <artifactId>maven-clean-plugin</artifactId>
+        <!-- Deletes copies of migrations that have no source. Flyway would find a renamed one twice. -->
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
             <id>old-migrations</id>
             <phase>initialize</phase>
             <goals>
-              <goal>clean</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.outputDirectory}/dev/tidings/postgres/migrations</directory>
-                </fileset>
-              </filesets>
+              <target>
+                <delete>
+                  <fileset dir="${project.build.outputDirectory}" includes="**/*.sql" erroronmissingdir="false">
+                    <present present="srconly" targetdir="${project.basedir}/src/main/resources"/>
+                  </fileset>
+                </delete>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -12,7 +12,7 @@
   <description>The broker port on AMQP 0-9-1: RabbitMQ, and the embedded broker</description>
 
   <properties>
-    <tests.forks>2</tests.forks>
+    <tests.priority>2</tests.priority>
   </properties>
 
   <dependencies>

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Finds the servers that tests start privately, and installs missing ones on Debian. Sourced by `tidings` and `.ci/run`.
+# Finds the servers that tests start privately, and installs missing ones on Debian. Sourced by `tidings`.
 
 # Installs packages without starting their services: policy-rc.d forbids it. Keeps an existing policy.
 apt_install_without_start() {

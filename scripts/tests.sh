@@ -1,20 +1,31 @@
 # shellcheck shell=bash
 # The verb `test`: selects tests by their tags, runs Maven and prints the essence of its log. Sourced by `tidings`.
 
+# A test of a group has the tag release-GROUP. The property tests.release in pom.xml names the same tags.
+readonly RELEASE_GROUPS='    versions     other versions of Spring Boot, PostgreSQL and the AMQP client; older releases of Tidings
+    contracts    variants of the contracts: through PgBouncer, with few rights, on the embedded broker
+    examples     the projects in examples/, and the slow tests of the shop
+    browser      the console in Chromium, and behind nginx
+    prometheus   metrics and alerts on Prometheus
+    planted      planted defects, which the tests must find
+    tools        tests of the test tools, the embedded servers, the launcher and the benchmarks
+    large        long runs, and slow cases of what the other tiers test'
+
 help_test() {
     cat <<EOF
-Usage: ./tidings test [--faults] [maven options]
+Usage: ./tidings test [--faults | --release [GROUP]] [maven options]
 
-Runs the unit, contract and integration tests, and one end-to-end pass.
+Runs the unit, contract and integration tests, and one end-to-end pass. ./tidings check runs formatter and linters.
 
-  --faults   run all other tests instead: clusters, kills, crash matrices, the large simulation, other versions,
-             the projects in examples/
+  --faults     instead: kills, crash matrices, the simulation, failover, upgrades, and a sample of each group below
+  --release    instead: all other tests, or one group of them
+$RELEASE_GROUPS
 
-It calls mvn -B -T 3 -Prabbitmq -Dcyclonedx.skip=true verify with your options, for example -pl rabbitmq -am.
--Dtest=Name -Dsurefire.failIfNoSpecifiedTests=false runs one test of either kind. The exit code is Maven's.
+Maven packages the modules, and then tests them side by side. It gets your options, for example -pl rabbitmq -am.
+-Dtest=Name -Dsurefire.failIfNoSpecifiedTests=false runs one test of any tier. The exit code is Maven's.
 
 Tests start private servers. If they are missing and this user may install packages, it installs Debian's
-rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for --faults or -Dtest Prometheus, nginx and Chromium,
+rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for later tiers or -Dtest Prometheus, nginx and Chromium,
 without starting them as system services. The Kotlin example needs Gradle 9 or newer on the PATH, or micromamba, which
 installs it into .tidings. If something is missing, the command says which tests it left out.
 
@@ -61,7 +72,7 @@ logged_maven() {
     shift
     pipe=$(mktemp -d "${TMPDIR:-/tmp}/tidings.XXXXXX")/output
     mkfifo "$pipe" || return
-    tee "$log" <"$pipe" | show_progress &
+    tee -a "$log" <"$pipe" | show_progress &
     trap 'kill -TERM "$maven" 2>/dev/null || true' INT TERM
     mvn -B -f "$ROOT/pom.xml" "$@" >"$pipe" 2>&1 &
     maven=$!
@@ -73,38 +84,102 @@ logged_maven() {
     return "$code"
 }
 
-run_tests() {
-    local excluded=faults log=$STATE/test.log left_out='' options=() option code=0 outcome=passed totals
-    for option; do
-        case $option in
-        --faults) excluded='!faults' log=$STATE/test-faults.log ;;
-        -Dtests.excluded=?*) excluded=${option#*=} ;;
+# Arguments: the verb, its exit code, and the totals of its tests if it has any.
+report() {
+    local outcome=passed
+    [[ $2 -eq 0 && ${3:- 0 failed} == *' 0 failed'* ]] || outcome="failed (exit code $2)"
+    echo "tidings $1: $outcome after $((SECONDS / 60)) min $((SECONDS % 60)) s"
+}
+
+# Prints the tag expression of the tests outside a tier. A group's tag wins over "faults", and "sample" over both.
+excluded_from() {
+    local release
+    release=$(awk '{ printf "%srelease-%s", (NR > 1 ? " | " : ""), $1 }' <<<"$RELEASE_GROUPS")
+    case $1 in
+    daily) echo "faults | $release" ;;
+    faults) echo "!(sample | faults & !($release))" ;;
+    release) echo "!($release)" ;;
+    release-*) echo "!$1" ;;
+    named) echo none ;;
+    esac
+}
+
+wrong_call() { say "tidings: $1" && exit 2; }
+
+# Sets tier, excluded and options of run_tests.
+read_test_options() {
+    local is_named=false
+    while [ $# -gt 0 ]; do
+        case $1 in
+        --faults | --release)
+            [[ $tier == daily || $tier == "${1#--}" ]] || wrong_call "choose one tier: --faults, or --release [GROUP]."
+            tier=${1#--}
+            while [[ $tier == release* && ${2:--} != -* ]]; do
+                [[ $tier == release && $'\n'$RELEASE_GROUPS == *$'\n'"    $2  "* ]] ||
+                    wrong_call "cannot run '$2'. --release takes one of these groups:"$'\n'"$RELEASE_GROUPS"
+                tier=release-$2 && shift
+            done
+            ;;
+        -Dtests.excluded=?*) excluded=${1#*=} is_named=true ;;
+        -Dtest=*) is_named=true && options+=("$1") ;;
         -q | --quiet) ;; # it would hide the totals
-        *) options+=("$option") ;;
+        *) options+=("$1") ;;
         esac
-        # A test that the caller names runs whatever its tag.
-        case $excluded:$option in faults:-Dtest=*) excluded=none ;; esac
+        shift
     done
-    find_maven
-    if [ "$excluded" != faults ]; then
-        provide_prometheus || leave_out Prometheus "put prometheus and alertmanager on the PATH" prometheus
-        provide_nginx || leave_out nginx "put nginx on the PATH" nginx
-        provide_chromium || leave_out Chromium "put chromium and chromedriver on the PATH" chromium
-        provide_gradle || leave_out Gradle "put gradle (9 or newer) or micromamba on the PATH" gradle
-    fi
+    # A test that the caller names runs whatever its tag.
+    if $is_named && [ "$tier" = daily ]; then tier=named; fi
+    excluded=${excluded:-$(excluded_from "$tier")}
+}
+
+# Succeeds if the tier of run_tests is one of these, or can have any test.
+tier_is() { [[ " named release $* " == *" $tier "* ]]; }
+
+provide_servers() {
+    ! tier_is faults release-prometheus || provide_prometheus ||
+        leave_out Prometheus "put prometheus and alertmanager on the PATH" prometheus
+    ! tier_is release-browser || provide_nginx || leave_out nginx "put nginx on the PATH" nginx
+    ! tier_is faults release-browser || provide_chromium ||
+        leave_out Chromium "put chromium and chromedriver on the PATH" chromium
+    ! tier_is release-examples || provide_gradle ||
+        leave_out Gradle "put gradle (9 or newer) or micromamba on the PATH" gradle
     provide_rabbitmq || leave_out RabbitMQ "set TIDINGS_RABBITMQ_HOME or install Debian's rabbitmq-server" rabbitmq
     provide_postgresql_15 || leave_out "PostgreSQL 15" "install Debian's postgresql-15" pgbench
     provide_pgbouncer || leave_out PgBouncer "install Debian's pgbouncer"
+}
+
+# Arguments: the log, and Maven's options.
+package_and_test() {
+    local log=$1 extension=$ROOT/maven-extension class=dev/tidings/maven/SideBySide
+    shift
+    progress "compiling on JDK $JAVA_MAJOR. Full log: $log"
+    # All modules would wait a minute for the list of dependencies (SBOM).
+    logged_maven "$log" "$@" -T 1C -Dcyclonedx.skip=true -DskipTests package || return
+    # The caller's -pl may have left it out.
+    [ "$extension/target/classes/$class.class" -nt "$extension/src/main/java/$class.java" ] ||
+        logged_maven "$log" -pl maven-extension compile || return
+    progress testing
+    # More threads than CPUs, because many tests mostly wait.
+    logged_maven "$log" "$@" -T 3 "-Dmaven.ext.class.path=$extension/target/classes" --fail-at-end \
+        -Dmaven.test.redirectTestOutputToFile=true verify
+}
+
+run_tests() {
+    local tier=daily excluded='' options=() log=$STATE/test.log left_out='' code=0 totals
+    read_test_options "$@"
+    case $tier in faults | release*) log=$STATE/test-$tier.log ;; esac
+    # Only these tests need the archives of the operator's tool.
+    tier_is release-tools || options+=(-DskipITs)
+    find_maven
+    provide_servers
     printf '%s' "$left_out"
-    progress "testing on JDK $JAVA_MAJOR. Full log: $log"
-    # Three threads, because most tests mostly wait. All modules would wait a minute for the list of dependencies (SBOM).
-    logged_maven "$log" -T 3 -Prabbitmq "-Dtests.excluded=$excluded" -Dcyclonedx.skip=true \
-        -Dmaven.test.redirectTestOutputToFile=true verify ${options[@]+"${options[@]}"} || code=$?
+    : >"$log"
+    package_and_test "$log" "-Dtests.excluded=$excluded" ${options[@]+"${options[@]}"} || code=$?
     totals=$(count_tests "$log")
-    [[ $code -eq 0 && $totals == *' 0 failed'* ]] || outcome="failed (exit code $code)"
     printf '\n%s' "$left_out"
+    echo "Not run: formatter, linters and null checks. ./tidings check runs them."
     echo "Full log: $log. Output of the tests: target/surefire-reports of each module"
-    echo "tidings test: $outcome after $((SECONDS / 60)) min $((SECONDS % 60)) s"
+    report test "$code" "$totals"
     echo "$totals"
     exit "$code"
 }

@@ -15,11 +15,11 @@
     <!-- Tests use the tool's classes. The manifest of its jar would add a second tidings-postgres, which Flyway refuses. -->
     <maven.test.dependency.excludes>dev.tidings:tidings-cli</maven.test.dependency.excludes>
     <maven.test.additionalClasspath>${project.basedir}/../cli/target/classes</maven.test.additionalClasspath>
-    <tests.forks>2</tests.forks>
     <!-- The testkit's simulation needs these. -->
     <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</tests.jvm>
     <springdoc.version>3.1.1</springdoc.version>
     <jackson-2.version>2.22.0</jackson-2.version>
+    <tests.priority>1</tests.priority>
   </properties>
 
   <dependencyManagement>

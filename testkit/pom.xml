@@ -56,12 +56,9 @@
   <properties>
     <!-- The simulation runs virtual threads on a scheduler of its own; those of processes that died are not kept, and a log has a
          lock that two simulations would share. -->
-    <tests.compiler/>
-    <tests.forks>2</tests.forks>
-    <!-- AllSchedulesTest takes as long as all others together. This order starts it first. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
-    <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:+UseParallelGC
+    <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false
       -Dorg.slf4j.simpleLogger.defaultLogLevel=off</tests.jvm>
+    <tests.priority>1</tests.priority>
   </properties>
 
   <build>

@@ -11,10 +11,6 @@
   <name>Tidings: torture</name>
   <description>./tidings torture: the parts together, on real brokers, while faults strike</description>
 
-  <properties>
-    <tests.forks>2</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>

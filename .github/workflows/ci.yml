@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -12,7 +15,7 @@ jobs:
   command:
     name: ${{ matrix.command }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: ${{ contains(matrix.command, '--release') && 150 || 60 }}
     # With CI set, the tests demand the servers of Debian 12. The launcher installs them.
     container:
       image: debian:12
@@ -21,12 +24,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command:
-          - ./tidings test
-          - ./tidings test --faults
-          - ./tidings demo --once
-          - ./tidings install
-          - scripts/stage-release /tmp/staged
+        # Each night and on request the third tier, and for each change the rest.
+        command: >-
+          ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
+          && '["./tidings test --release -Dtidings.releases.required=true"]'
+          || '["./tidings check", "./tidings test", "./tidings test --faults", "./tidings demo --once",
+          "./tidings install", "scripts/stage-release /tmp/staged"]') }}
     env:
       LANG: C.UTF-8
     steps:
@@ -45,7 +48,7 @@ jobs:
           distribution: temurin
           java-version: 25
       # For the Kotlin example.
-      - if: contains(matrix.command, '--faults')
+      - if: contains(matrix.command, '--release')
         uses: gradle/actions/setup-gradle@v4
         with:
           gradle-version: 9.3.1

@@ -41,33 +41,72 @@ class TestVerbTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-o, faults", "--faults, !faults", "-Dtest=AnyTest, none", "-Dtests.excluded=none, none"})
+    @CsvSource({"-Dtest=AnyTest, none", "-Dtests.excluded=slow, slow"})
     void options_select_the_tests_or_reach_maven(String option, String excluded) throws Exception {
         assertThat(checkout.run(0, "test", "-Dname=two words", option)).doesNotContain("Left out");
 
-        assertThat(checkout.mavenArguments())
-                .contains("-Dtests.excluded=" + excluded, "-Dname=two words")
-                .doesNotContain("--faults");
+        assertThat(checkout.mavenArguments()).contains("-Dtests.excluded=" + excluded, "-Dname=two words");
     }
 
     @ParameterizedTest
     @CsvSource({
-        RABBITMQ + ", RabbitMQ, !faults | rabbitmq",
-        POSTGRESQL + ", PostgreSQL 15, !faults | pgbench",
-        PGBOUNCER + ", PgBouncer, !faults",
-        PROMETHEUS + ", Prometheus, !faults | prometheus",
-        NGINX + ", nginx, !faults | nginx",
-        CHROMIUM + ", Chromium, !faults | chromium",
-        GRADLE + ", Gradle, !faults | gradle"
+        "test, faults | GROUPS",
+        "test --faults, !(sample | faults & !(GROUPS))",
+        "test --release -o, !(GROUPS)",
+        "test --release browser, !release-browser"
+    })
+    void a_tier_excludes_the_others_and_knows_the_groups_of_the_pom(String call, String excluded) throws Exception {
+        var groups = Files.readString(Path.of("../pom.xml")).split("</?tests.release>", -1)[1];
+
+        assertThat(checkout.run(0, call.split(" ", -1))).contains("Not run: formatter, linters and null checks");
+
+        assertThat(checkout.mavenArguments())
+                .contains("-Dtests.excluded=" + excluded.replace("GROUPS", groups))
+                .doesNotContain("--faults", "--release", "browser");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "test --release browsers, one of these groups",
+        "test --release browser tools, one of these groups",
+        "test --faults --release, choose one tier"
+    })
+    void a_wrong_selection_runs_nothing(String call, String remedy) throws Exception {
+        assertThat(checkout.run(2, call.split(" ", -1))).contains(remedy);
+
+        assertThat(checkout.machine.resolve("arguments")).doesNotExist();
+    }
+
+    @Test
+    void the_checks_see_no_classes_of_an_earlier_run_and_name_a_missing_linter() throws Exception {
+        checkout.write("checkout/cli/target/check/classes/Source.class", "");
+
+        assertThat(checkout.run(0, "check")).contains("Left out: the shell scripts");
+
+        assertThat(checkout.mavenArguments()).contains("-Pcheck");
+        assertThat(checkout.root.resolve("cli/target/check")).doesNotExist();
+        checkout.environment.put("CI", "true");
+        assertThat(checkout.run(1, "check")).contains("ShellCheck is missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        RABBITMQ + ", RabbitMQ, none | rabbitmq",
+        POSTGRESQL + ", PostgreSQL 15, none | pgbench",
+        PGBOUNCER + ", PgBouncer, none",
+        PROMETHEUS + ", Prometheus, none | prometheus",
+        NGINX + ", nginx, none | nginx",
+        CHROMIUM + ", Chromium, none | chromium",
+        GRADLE + ", Gradle, none | gradle"
     })
     void a_missing_server_is_named_and_fails_only_in_ci(String file, String server, String excluded) throws Exception {
         Files.delete(checkout.machine.resolve(file));
 
-        assertThat(checkout.run(0, "test", "--faults")).contains("Left out: the tests that need " + server);
+        assertThat(checkout.run(0, "test", "-Dtest=AnyTest")).contains("Left out: the tests that need " + server);
         assertThat(checkout.mavenArguments()).contains("-Dtests.excluded=" + excluded);
 
         checkout.environment.put("CI", "true");
-        assertThat(checkout.run(1, "test", "--faults")).contains(server + " is missing");
+        assertThat(checkout.run(1, "test", "-Dtest=AnyTest")).contains(server + " is missing");
     }
 
     @Test
@@ -76,11 +115,11 @@ class TestVerbTest {
         checkout.write("bin/micromamba", "#!/bin/sh\nuntil [ \"$1\" = --prefix ]; do shift; done; mkdir -p \"$2\"");
         checkout.maven("echo \"$PATH\"");
 
-        assertThat(checkout.run(0, "test", "--faults"))
+        assertThat(checkout.run(0, "test", "--release"))
                 .contains("installing Gradle")
                 .doesNotContain("Left out");
-        assertThat(checkout.run(0, "test", "--faults")).doesNotContain("installing Gradle", "Left out");
-        assertThat(checkout.root.resolve(".tidings/test-faults.log"))
+        assertThat(checkout.run(0, "test", "--release")).doesNotContain("installing Gradle", "Left out");
+        assertThat(checkout.root.resolve(".tidings/test-release.log"))
                 .content()
                 .startsWith(checkout.root + "/.tidings/gradle-");
     }
@@ -95,7 +134,7 @@ class TestVerbTest {
         checkout.write("caller/rabbit/sbin/rabbitmq-server", "");
 
         assertThat(checkout.run(0, "test")).doesNotContain("Left out");
-        assertThat(checkout.root.resolve(".tidings/test.log")).hasContent(checkout.caller + "/rabbit");
+        assertThat(checkout.root.resolve(".tidings/test.log")).content().startsWith(checkout.caller + "/rabbit\n");
     }
 
     @Test

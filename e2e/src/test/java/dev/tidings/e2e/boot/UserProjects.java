@@ -56,7 +56,6 @@ final class UserProjects {
                 "--also-make",
                 "-Dmaven.main.skip=true",
                 "-Dmaven.resources.skip=true",
-                "-Dspotless.check.skip=true",
                 "-Denforcer.skip=true",
                 "-DincludeScope=runtime",
                 "-Dmdep.outputFile=class-path.txt",
