@@ -26,8 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Like {@link ShortRunTest}, for scenarios with a database. */
 @Tag("rabbitmq")
-@Tag("faults")
 @ExtendWith(ShortRuns.class)
+@Tag("release-tools")
 class ShortDatabaseRunTest {
 
     private static final BenchPlan SHORT = ShortRuns.of(1);

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Checks that the benchmarks work. Such a short run gives no useful numbers. */
 @Tag("rabbitmq")
 @ExtendWith(ShortRuns.class)
+@Tag("release-tools")
 class ShortRunTest {
 
     @Test
-    @Tag("faults")
     void every_contender_passes_messages_between_two_processes() throws Exception {
         var outcomes = new Both().run(ShortRuns.of(0.5));
 
@@ -35,7 +35,6 @@ class ShortRunTest {
     }
 
     @Test
-    @Tag("faults")
     void ten_thousand_handlers_wait_at_the_same_time() throws Exception {
         var outcomes = new Waiting().run(new BenchPlan(1, 1));
 

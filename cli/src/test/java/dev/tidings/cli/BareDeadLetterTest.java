@@ -18,11 +18,13 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The tool shows, explains and replays a bare message, which has its id only in a field. */
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class BareDeadLetterTest {
 
     @EventType("customer.created")

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator reads the body of a dead letter, and corrects it in an editor. */
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class DeadLetterBodiesTest {
 
     private static final String BODY = "{\"name\":\"Zoë\"}";

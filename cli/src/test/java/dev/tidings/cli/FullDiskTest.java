@@ -6,6 +6,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A full disk must be reported: the operator may discard messages after an export. */
 @ExtendWith(Parts.Extension.class)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "there is no /dev/full")
+@Tag("faults")
 class FullDiskTest {
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
         value = {OS.LINUX, OS.MAC},
         disabledReason = "it is a script of bash")
+@Tag("faults")
 class LauncherScriptTest {
 
     private ScriptCheckout checkout;
@@ -48,6 +50,7 @@ class LauncherScriptTest {
 
     @ParameterizedTest
     @CsvSource({"docter, doctor", "dql, dlq", "retry, retries", "tset, test", "bnech, bench", "sagas, saga"})
+    @Tag("release-tools")
     void a_mistyped_verb_gets_a_suggestion(String verb, String meant) throws Exception {
         assertThat(checkout.run(2, verb)).contains("'" + verb + "'. Did you mean " + meant + "?");
     }

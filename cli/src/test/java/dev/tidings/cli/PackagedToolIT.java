@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts the archive and the executable jar as an operator does: from a shell, outside the checkout. */
 @ExtendWith(Parts.Extension.class)
+@Tag("release-tools")
 class PackagedToolIT {
 
     private static final String VERSION = System.getProperty("tidings.version");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A database refuses the work of a verb. Each refusal has its own text and remedy, without a stack trace or a password.
  */
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class UnwillingDatabaseTest {
 
     private static final String SECRET = "geheim";

@@ -21,9 +21,9 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Cookie;
 
 /** The console under {@code /a/b/}, with the settings of nginx that the documentation shows. */
-@Tag("faults")
 @Tag("nginx")
 @ExtendWith(TestConsole.Extension.class)
+@Tag("release-browser")
 class NginxTest {
 
     private static final Path GUIDE = Path.of("../docs/operations/console.md");

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -222,6 +223,7 @@ class ContractFolderTest {
     }
 
     @Test
+    @Tag("release-large")
     void ten_thousand_contracts_are_checked() throws IOException {
         var first = contracts.versions("user.created").getFirst();
         var changed = Contract.of(

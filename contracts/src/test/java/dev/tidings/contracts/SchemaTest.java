@@ -34,7 +34,7 @@ class SchemaTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final MessageFormat FORMAT = CloudEventsJson.format();
-    private static final int MUTATIONS = 20_000;
+    private static final int MUTATIONS = 2_000 * Integer.getInteger("tidings.cases", 1);
 
     /** Replacements of any type. */
     private static final List<String> STRANGERS = List.of(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -137,7 +138,7 @@ class DocumentationTest {
     }
 
     @Test
-    void every_hazard_names_a_test_that_exists() throws IOException {
+    void every_hazard_names_a_test_that_ci_runs() throws IOException {
         var tests = testNames();
         var hazards = matches(HAZARD, Files.readString(ROOT.resolve("docs/proof/hazards.md")));
 
@@ -145,7 +146,7 @@ class DocumentationTest {
                 .isNotEmpty()
                 .filteredOn(row -> !tests.contains(row.group(2).replace("`", "").strip()))
                 .extracting(row -> row.group(1) + row.group(2))
-                .as("hazards whose last column names no test")
+                .as("hazards whose last column names no test of the first two tiers")
                 .isEmpty();
     }
 
@@ -157,11 +158,18 @@ class DocumentationTest {
             for (var directory : directories.toList())
                 for (var source : files(directory, ".java")) {
                     var type = source.getFileName().toString().replace(".java", "");
-                    for (var method : matches(TEST_METHOD, Files.readString(source)))
-                        names.add(type + "." + method.group(1));
+                    var code = Files.readString(source);
+                    for (var method : matches(TEST_METHOD, code))
+                        if (runsInCi(code, method)) names.add(type + "." + method.group(1));
                 }
         }
         return names;
+    }
+
+    private static boolean runsInCi(String code, MatchResult method) {
+        var own = code.substring(code.lastIndexOf("\n\n", method.start()), method.end());
+        Predicate<String> hasTag = tag -> own.contains("@Tag(\"" + tag) || code.contains("\n@Tag(\"" + tag);
+        return hasTag.test("sample") || !hasTag.test("release-");
     }
 
     private static Snippets snippets() throws IOException {

@@ -40,6 +40,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 /** The guarantees that remain on the queue of another application. */
 @Tag("rabbitmq")
 @SuppressWarnings("NullAway.Init") // JUnit calls the method that sets the field
+@Tag("faults")
 class ExistingQueuesTest {
 
     private static final String QUEUE = "billing.customers";

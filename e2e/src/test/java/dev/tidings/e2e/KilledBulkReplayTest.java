@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A console is killed during a bulk replay, and another one continues it: {@code -Dtidings.dead.letters=5000}. */
-@Tag("faults")
+@Tag("release-large")
 class KilledBulkReplayTest {
 
     private static final int MANY = Integer.getInteger("tidings.dead.letters", 100_000);

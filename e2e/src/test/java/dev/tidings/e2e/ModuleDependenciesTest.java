@@ -16,9 +16,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 
 /** Adapters depend on core but not on each other. Libraries do not depend on applications. */
 @AnalyzeClasses(packages = "dev.tidings", importOptions = ImportOption.DoNotIncludeTests.class)
+@Tag("faults")
 class ModuleDependenciesTest {
 
     private static final String[] CORE = {

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
  * A read model changes to another table while customers use it and new events arrive. Use
  * {@code -Dtests.jvm=-Dtidings.events=1000000} for a long history.
  */
+@Tag("faults")
 class ProjectionVersionsTest {
 
     private static final Logger log = LoggerFactory.getLogger(ProjectionVersionsTest.class);

@@ -21,6 +21,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -30,6 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
  * Runs the code of the README on the embedded broker and database. {@code WelcomeApplicationTest} runs the same with
  * Spring.
  */
+@Tag("faults")
 class ReadmeExampleTest {
 
     // snippet: event

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** If the broker refuses a queue, an application starts without it, or fails with {@code failFast}. */
 @Tag("rabbitmq")
+@Tag("faults")
 class RefusedStartTest {
 
     private final RabbitNode node = RabbitNode.shared();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dtidings.relays.subjects=1000} for a long run.
  */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-large")
 class RelaysJoinAndLeaveTest {
 
     private static final int EVENTS = Integer.getInteger("tidings.relays.events", 12_000);

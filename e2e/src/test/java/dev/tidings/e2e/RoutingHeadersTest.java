@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** RabbitMQ also routes a message by its headers CC and BCC. */
 @Tag("rabbitmq")
+@Tag("faults")
 class RoutingHeadersTest {
 
     private static final String QUEUE = "carbon.queue";

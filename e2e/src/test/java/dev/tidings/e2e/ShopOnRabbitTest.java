@@ -10,13 +10,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ShopOnRabbitTest {
 
     @Nested
-    @Tag("faults")
+    @Tag("release-examples")
     class BrokerKilled extends BrokerKilledCases {}
 
     @Nested
     class ForeignMessages extends ForeignMessagesCases {}
 
     @Nested
-    @Tag("faults")
+    @Tag("release-examples")
     class MailOutage extends MailOutageCases {}
 }

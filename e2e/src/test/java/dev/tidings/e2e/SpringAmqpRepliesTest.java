@@ -48,6 +48,7 @@ import org.springframework.core.ParameterizedTypeReference;
 @Tag("rabbitmq")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // @BeforeAll sets the fields
+@Tag("faults")
 class SpringAmqpRepliesTest {
 
     private static final String EXCHANGE = "rates.commands";

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Broadcasts and requests on RabbitMQ and PostgreSQL, while instances are killed and the broker restarts. */
 @Tag("rabbitmq")
-@Tag("faults")
 @SuppressWarnings("NullAway.Init") // JUnit and @BeforeAll set the fields
+@Tag("release-large")
 class TemporaryQueuesUnderFaultsTest {
 
     private static RabbitNode rabbit;

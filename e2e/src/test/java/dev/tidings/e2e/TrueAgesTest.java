@@ -57,8 +57,8 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code -Dtidings.ages.samples=60} for ten minutes. It writes the table {@code e2e/target/ages.md}. It mostly waits,
  * so its name sorts it before tests that can run beside it.
  */
-@Tag("faults")
 @Tag("rabbitmq")
+@Tag("release-large")
 class TrueAgesTest {
 
     private static final int SAMPLES = Integer.getInteger("tidings.ages.samples", 30); // one every ten seconds

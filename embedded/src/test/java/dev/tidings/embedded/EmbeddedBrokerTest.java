@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("release-tools")
 class EmbeddedBrokerTest {
 
     @TempDir
@@ -80,7 +81,7 @@ class EmbeddedBrokerTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("sample")
     void confirmed_messages_survive_a_killed_process() throws Exception {
         QueueClient publisher;
         try (var child = ChildJvm.running(BrokerProcess.class, directory)) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("release-tools")
 class EmbeddedDatabaseTest {
 
     /** The same as the testkit's {@code SharedPrograms}. This module does not use the testkit. */
@@ -56,7 +57,7 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("sample")
     void committed_rows_survive_a_killed_process() throws Exception {
         var committed = new AtomicInteger();
         try (var child = ChildJvm.running(DatabaseProcess.class, directory, programs)) {

@@ -27,10 +27,12 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles random records, and sends random values of them along each {@link Route}. A seed makes one record. */
+@Tag("faults")
 class RoundTripTest {
 
     private static final int LOTS = Integer.getInteger("tidings.cases", 1);

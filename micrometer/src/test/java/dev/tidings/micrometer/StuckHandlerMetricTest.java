@@ -12,9 +12,11 @@ import dev.tidings.testkit.memory.InMemoryStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The gauge of handlers that do not return. */
+@Tag("faults")
 class StuckHandlerMetricTest {
 
     private static final String QUEUE = "tower.queue";

@@ -11,9 +11,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PostgreSQL has room for only some thousand locks in all sessions together. */
+@Tag("faults")
 class AppendLocksTest {
 
     private static long locks(Connection connection) throws SQLException {

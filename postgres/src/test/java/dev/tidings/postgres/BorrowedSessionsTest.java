@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * <p>The driver writes parameters into the text of each statement here, as some poolers require. So only the SQL
  * determines their types.
  */
-@Tag("faults")
+@Tag("release-contracts")
 class BorrowedSessionsTest implements StoreContract {
 
     private static WatchedSessions sessions;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handlers with SQL, through every crash. The test has its own database, because it changes the clock. */
+@Tag("faults")
 class CrashMatrixTest {
 
     private static final String QUEUE = "till.queue";
@@ -73,7 +74,6 @@ class CrashMatrixTest {
     }
 
     @CrashMatrix
-    @Tag("faults")
     void each_coin_is_counted_once(CrashSchedule schedule) {
         till(schedule).invariant("the till holds what was inserted", outcome -> {
             assertThat(total("one")).isEqualTo(3);
@@ -88,7 +88,7 @@ class CrashMatrixTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("release-large")
     void a_failed_attempt_leaves_nothing_after_any_crash() throws Exception {
         crashes.check(CrashMatrixTest::failsOnce);
     }
@@ -107,7 +107,6 @@ class CrashMatrixTest {
     }
 
     @Test
-    @Tag("faults")
     void a_projection_with_sql_counts_each_event_once() throws Exception {
         var tills = Projection.named("tills").on(CoinKept.class, (event, tx) -> {
             var coin = event.data();
@@ -133,7 +132,7 @@ class CrashMatrixTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("release-planted")
     void a_handler_that_commits_by_itself_is_found() {
         var error = found(() -> crashes.check(CrashMatrixTest::commitsByItself));
 

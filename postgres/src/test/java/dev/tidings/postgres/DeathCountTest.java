@@ -10,11 +10,13 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stops and lost answers do not count as deaths of a projection, with the real driver and server (H47). */
+@Tag("faults")
 class DeathCountTest extends ThreeMoves {
 
     private static final String WAIT_DESPITE_CANCEL =

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** PostgreSQL 18. {@link DebianPlansTest} checks the plans of PostgreSQL 15, which are harder to get right. */
-@Tag("faults")
+@Tag("release-versions")
 class EmbeddedPlansTest implements PlansContract {
 
     private static HikariDataSource one;

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Events that could block a projection, with the real driver and server (H47). */
+@Tag("faults")
 class HarmfulEventsTest extends ThreeMoves {
 
     /** An append refuses so much data, but an import with SQL does not. */
@@ -44,7 +45,6 @@ class HarmfulEventsTest extends ThreeMoves {
         end $$""";
 
     /** Only a superuser may damage a table, so this test has a server of its own. */
-    @Tag("faults")
     @Test
     void an_event_whose_data_is_damaged_on_disk_is_parked(@TempDir Path directory) throws Exception {
         assumeTrue(PrivatePostgres.isInstalled(PrivatePostgres.POSTGRESQL_15));
@@ -160,9 +160,9 @@ class HarmfulEventsTest extends ThreeMoves {
         assertThat(seen).containsExactly("chair", "piano", "table");
     }
 
-    @Tag("faults")
     @ParameterizedTest
     @CsvSource({"-XX:+ExitOnOutOfMemoryError, 6, 5 instances ended", "-XX:-ExitOnOutOfMemoryError, 0, Java heap space"})
+    @Tag("release-large")
     void an_event_that_is_larger_than_the_heap_is_parked(String option, int expectedDeaths, String why)
             throws Exception {
         appendEvents(world.store());

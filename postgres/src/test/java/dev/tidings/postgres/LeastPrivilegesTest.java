@@ -40,7 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
  * migrates. The server is Debian's PostgreSQL 15 with its default configuration, the oldest version that Tidings
  * supports.
  */
-@Tag("faults")
+@Tag("release-contracts")
+@Tag("sample")
 class LeastPrivilegesTest implements StoreContract {
 
     private static final String MIGRATOR = "shop_migrator";

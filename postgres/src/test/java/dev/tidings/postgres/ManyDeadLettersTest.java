@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Many dead letters can be listed and replayed: {@code -Dtidings.dead.letters=100000}. */
-@Tag("faults")
+@Tag("release-large")
 class ManyDeadLettersTest {
 
     private static final Logger log = LoggerFactory.getLogger(ManyDeadLettersTest.class);

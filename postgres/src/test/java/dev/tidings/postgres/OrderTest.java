@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -229,6 +230,7 @@ class OrderTest {
     }
 
     @Test
+    @Tag("faults")
     void order_holds_for_many_subjects_with_failures() {
         var tries = new ConcurrentHashMap<String, Integer>();
         var tidings = start(Subscription.of(QUEUE).ordered().retry(SOON.attempts(5)), (message, tx) -> {

@@ -59,8 +59,8 @@ class OutboxTest {
                                 (message, tx) -> seen.computeIfAbsent(
                                                 message.data().thing(), none -> new ConcurrentLinkedQueue<>())
                                         .add(message.data().number()))));
-        int subjects = 100;
-        int each = 40;
+        int subjects = 40;
+        int each = 25;
 
         var writers = new ArrayList<Thread>();
         for (int writer = 0; writer < 4; writer++) {

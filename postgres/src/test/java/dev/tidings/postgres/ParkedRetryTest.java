@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries of a parked stream that meet a further failure. */
+@Tag("faults")
 class ParkedRetryTest {
     private static final StreamId PIANO = StreamId.of("thing", "piano");
     private static final String EFFECTS = "select id from {schema}.effect order by at";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract through Debian's PgBouncer, if it is installed. Each transaction may run in another session. */
-@Tag("faults")
+@Tag("release-contracts")
 class PgBouncerStoreContractTest implements StoreContract {
 
     @TempDir

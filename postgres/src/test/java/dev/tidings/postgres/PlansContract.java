@@ -18,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -196,6 +197,7 @@ interface PlansContract {
     }
 
     @Test
+    @Tag("release-large")
     default void an_old_snapshot_does_not_slow_a_blocked_subject() throws Exception {
         GrownTables.small(pool(), "chain");
         var statements = new Statements(pool(), "chain");
@@ -219,6 +221,7 @@ interface PlansContract {
     }
 
     @Test
+    @Tag("release-large")
     default void an_old_snapshot_does_not_slow_the_schedule() throws Exception {
         GrownTables.small(pool(), "schedule");
         var statements = new Statements(pool(), "schedule");
@@ -237,6 +240,7 @@ interface PlansContract {
     }
 
     @Test
+    @Tag("release-large")
     default void an_old_snapshot_does_not_slow_due_sagas() throws Exception {
         GrownTables.small(pool(), "sagas");
         var statements = new Statements(pool(), "sagas");

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("faults")
+@Tag("release-planted")
+@Tag("sample")
 class PlantedEventBugsTest {
 
     /** One bug appears only in a race, and not each time. */

@@ -23,10 +23,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the guide's advice on how to repeat a publish, a transaction and a handler. */
+@Tag("faults")
 class RepeatedPublishTest {
 
     private static final String QUEUE = "moves.queue";

@@ -32,10 +32,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the documentation's advice on how to repeat the start, a command or a reply of a saga. */
+@Tag("faults")
 class RepeatedSagaTest {
 
     private static final Placed PLACED = new Placed("o1", 1, false);

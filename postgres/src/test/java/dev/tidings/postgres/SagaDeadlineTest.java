@@ -12,10 +12,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The deadline of a saga passes while its replies wait. */
+@Tag("faults")
 class SagaDeadlineTest {
 
     private static final String REPLIES = "saga.order.1.replies";

@@ -12,10 +12,12 @@ import dev.tidings.saga.Saga;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A deployment changes the steps of a saga, and keeps its version by mistake. */
+@Tag("faults")
 class SagaStepsChangedTest {
 
     @RegisterExtension

@@ -139,6 +139,7 @@ class SchemaUpgradeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("release-large")
     void another_instance_migrates_if_the_first_goes_silent_in_its_turn(boolean hasTables) throws Exception {
         if (!hasTables) world.execute("drop schema {schema} cascade");
         var server = SharedDatabase.server();
@@ -157,6 +158,7 @@ class SchemaUpgradeTest {
     }
 
     @Test
+    @Tag("release-large")
     void another_instance_creates_the_tables_if_the_printed_script_stops_in_its_turn() throws Exception {
         world.execute("drop schema {schema} cascade");
         var script = Migrations.script(world.schema());

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Handlers of projections that send no statement for so long that PostgreSQL ends their session. */
+@Tag("faults")
 class SilentProjectionTest {
 
     private static final String PARKED = "select stream_id || ': ' || why from {schema}.event_parked";

@@ -21,11 +21,13 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** At the start, an unusable store is an error that says what to do. */
+@Tag("faults")
 class StoreCheckTest {
 
     @RegisterExtension

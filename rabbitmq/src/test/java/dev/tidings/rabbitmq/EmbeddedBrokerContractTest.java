@@ -4,8 +4,10 @@ import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
 /** The same client on Qpid, which declares, returns and nacks in another way than RabbitMQ. */
+@Tag("release-contracts")
 class EmbeddedBrokerContractTest implements BrokerContract, TemporaryQueueContract {
 
     @AutoClose

@@ -9,6 +9,7 @@ import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.contract.broker.Names;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The POM runs this test twice more: with the version of the client that Spring Boot's parent chooses, and with one
  * that Tidings does not know.
  */
+@Tag("release-versions")
 class OlderClientTest {
 
     /** The sizes are below and above the first limit of a frame, and above the agreed one. */

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** RabbitMQ's refusals for a user with few permissions. Each affects only one part. */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-large")
 class RefusalsTest {
 
     private static final String ALL = ".*";
@@ -56,6 +56,7 @@ class RefusalsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_refused_exchange_or_queue_does_not_affect_others() {
         permit("^ours-1\\..*", ALL, ALL);
         try (var broker = started(TopologyMode.DECLARE)) {
@@ -98,6 +99,7 @@ class RefusalsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_refused_binding_is_reported_and_made_later() {
         permit(ALL, ALL, "^$");
         try (var broker = started(TopologyMode.DECLARE)) {
@@ -263,6 +265,7 @@ class RefusalsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_wrong_password_is_a_condition_until_corrected() {
         permit(ALL, ALL, ALL);
         node.ctl("change_password", user, "another");
@@ -320,6 +323,7 @@ class RefusalsTest {
     }
 
     @Test
+    @Tag("sample")
     void the_hosts_of_a_cluster_are_tried_in_turn() {
         permit(ALL, ALL, ALL);
         var hosts = "127.0.0.1:" + FreePort.take() + ",127.0.0.1:" + node.port() + ",127.0.0.1:" + FreePort.take();

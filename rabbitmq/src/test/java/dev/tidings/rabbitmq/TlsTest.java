@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("rabbitmq")
+@Tag("faults")
 class TlsTest {
 
     private static final String PASSWORD = "changeit";

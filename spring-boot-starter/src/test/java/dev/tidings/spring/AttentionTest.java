@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringApplication;
@@ -29,6 +30,7 @@ class AttentionTest {
     final Harbour harbour = new Harbour();
 
     @Test
+    @Tag("faults")
     void a_stuck_saga_shows_attention_until_it_continues() {
         database.under(harbour.application(), POOL).run(context -> {
             awaitUp(context);
@@ -75,6 +77,7 @@ class AttentionTest {
     }
 
     @Test
+    @Tag("faults")
     void an_unreachable_store_shows_attention_without_delay() {
         database.under(harbour.application(), POOL).run(context -> {
             awaitUp(context);

@@ -27,6 +27,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** The start on a schema without tables, beside other instances and after earlier ones. */
+@Tag("faults")
 class FirstStartTest {
 
     @RegisterExtension
@@ -38,7 +39,7 @@ class FirstStartTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("release-large")
     void another_instance_creates_the_tables_if_the_first_freezes() {
         var frozen = overtakenAt("create table inbox");
 

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
@@ -240,6 +241,7 @@ class StoreTest {
     }
 
     @Test
+    @Tag("faults")
     void messages_wait_while_the_database_is_down() {
         application().withBean(Berthing.class).run(context -> {
             harbour.publish(ShipSighted.called("Argo"));

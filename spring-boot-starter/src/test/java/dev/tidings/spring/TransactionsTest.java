@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.ObjectProvider;
@@ -203,6 +204,7 @@ class TransactionsTest {
     }
 
     @Test
+    @Tag("faults")
     void no_message_is_parked_while_the_database_is_down() {
         application(2).withBean(Berthing.class).withBean(Attempts.class).run(context -> {
             harbour.publish(ShipSighted.called("Argo"));

@@ -7,20 +7,32 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A run of {@code ./tidings simulate} for every build. It keeps one JVM busy while another runs the other tests. */
+/** Runs of {@code ./tidings simulate}. */
 @Tag("faults")
 class AllSchedulesTest {
 
     private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 20_000);
 
+    private static final int FIRST = SCHEDULES / 5;
+
+    @Test
+    void each_event_takes_effect_once_despite_mishaps() {
+        simulate(1, FIRST);
+    }
+
     @Test
     @Timeout(1_800)
-    void each_event_takes_effect_once_despite_mishaps() {
-        var summary = Simulate.run(1, SCHEDULES);
+    @Tag("release-large")
+    void each_event_takes_effect_once_in_the_other_schedules_too() {
+        simulate(FIRST + 1, SCHEDULES - FIRST);
+    }
+
+    private static void simulate(int firstSeed, int schedules) {
+        var summary = Simulate.run(firstSeed, schedules);
 
         System.out.println(summary);
         assertThat(summary.violations()).isEmpty();
-        assertThat(summary.schedules()).isEqualTo(SCHEDULES);
+        assertThat(summary.schedules()).isEqualTo(schedules);
         assertThat(summary.medianSteps()).isGreaterThan(30);
         assertThat(summary.medianCrashes()).isPositive();
     }

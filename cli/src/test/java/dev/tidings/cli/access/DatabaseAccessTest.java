@@ -11,6 +11,7 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.UnreachableException;
 import java.sql.SQLException;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.PGConnection;
@@ -66,6 +67,7 @@ class DatabaseAccessTest {
     }
 
     @Test
+    @Tag("faults")
     void a_later_login_fails_with_the_databases_reason(Parts parts) throws Exception {
         parts.execute("create database vanishing");
         try (var access = access(parts, parts.database().jdbcUrl().replaceFirst("[^/]+$", "vanishing"))) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.cli.Parts;
 import dev.tidings.cli.UnhandledRows;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A person deletes a failed message by SQL while no service runs. */
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class DeletedPredecessorTest {
 
     @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Findings from the management plug-in, which knows the consumers of each queue. */
 @Tag("rabbitmq")
+@Tag("release-large")
 class QueueApplicationsTest {
 
     private static final int PORT = FreePort.take();
@@ -87,6 +88,7 @@ class QueueApplicationsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_policy_that_drops_messages_is_named() throws Exception {
         node.ctl("set_policy", "--apply-to", "queues", "thrifty", "^limited", "{\"delivery-limit\":3}");
         try (var mails = consuming("mail-service consuming", "limited.queue")) {

@@ -13,10 +13,12 @@ import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.saga.Saga;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class RecordedQueuesTest {
 
     @EventType("mayfly.hatched")

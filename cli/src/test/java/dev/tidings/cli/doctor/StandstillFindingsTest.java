@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.cli.Parts;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Work that waits for a person, or that no service processes. */
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class StandstillFindingsTest {
 
     @Test

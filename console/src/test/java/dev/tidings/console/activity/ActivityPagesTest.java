@@ -10,10 +10,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
+@Tag("faults")
 class ActivityPagesTest {
 
     private static final String MARKUP = "<b id=x>bold</b>";

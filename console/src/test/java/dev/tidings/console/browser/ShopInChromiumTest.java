@@ -26,10 +26,10 @@ import org.openqa.selenium.interactions.Actions;
  * Each page and each action in Chromium: no violation of the CSP or of axe's rules, no error of a script, no sideways
  * scrolling. The tests share one shop, so those that only look come first.
  */
-@Tag("faults")
 @Tag("chromium")
 @ExtendWith(TestConsole.Extension.class)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("release-browser")
 class ShopInChromiumTest {
 
     private static Shop shop;

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The pages without data, without a database and without a login, in Chromium. */
-@Tag("faults")
 @Tag("chromium")
 @ExtendWith(TestConsole.Extension.class)
+@Tag("release-browser")
 class StatesInChromiumTest {
 
     private static Inspector inspector(TestConsole console) {

@@ -10,10 +10,12 @@ import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.console.TestConsole;
 import dev.tidings.console.sample.Rows;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
+@Tag("faults")
 class FlowPagesTest {
 
     private static final String MAILS = "flow/queue?service=orders&queue=mails.queue";

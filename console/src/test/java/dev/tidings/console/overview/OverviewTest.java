@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.console.TestConsole;
 import dev.tidings.console.sample.Rows;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -56,6 +57,7 @@ class OverviewTest {
     }
 
     @Test
+    @Tag("faults")
     void many_findings_of_one_kind_are_folded(TestConsole console) {
         console.database()
                 .execute(
@@ -71,6 +73,7 @@ class OverviewTest {
     }
 
     @Test
+    @Tag("faults")
     void a_database_that_is_down_is_the_first_problem_while_the_others_work(TestConsole console) {
         var billing = console.addDatabase("billing");
         Rows.of(console, ORDERS).stuckSaga("checkout");

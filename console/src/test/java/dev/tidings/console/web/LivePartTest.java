@@ -19,9 +19,10 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The part of a page that refreshes itself. The tests fire its timer themselves. */
-@Tag("faults")
 @Tag("chromium")
 @ExtendWith(TestConsole.Extension.class)
+@Tag("release-browser")
+@Tag("sample")
 class LivePartTest {
 
     private static final String PART = """

@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * must be readable by the other. {@code -Dtidings.cases=100} runs a hundred times the cases, and {@code -Dtidings.seed}
  * names the first one.
  */
+@Tag("faults")
 class PassedChangesTest {
 
     private static final Logger log = LoggerFactory.getLogger(PassedChangesTest.class);

@@ -77,7 +77,7 @@ class InterleavingsTest {
 
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "NONE")
-    @Tag("faults")
+    @Tag("release-planted")
     void a_planted_bug_is_found(SagaBug bug) {
         assertThatThrownBy(() -> {
                     for (var full : Arrays.asList(null, "guide", "hotel", "train")) {

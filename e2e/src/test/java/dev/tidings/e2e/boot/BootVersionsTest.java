@@ -16,13 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -31,7 +32,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * Boot, with the dependencies that this version chooses. Its sources are in {@code src/test/resources/boot-versions}.
  */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-versions")
 class BootVersionsTest {
 
     private static final String WITNESS = "witness.queue";
@@ -68,9 +69,19 @@ class BootVersionsTest {
         if (server != null) server.close();
     }
 
+    @Test
+    @Tag("sample")
+    void the_application_works_on_the_oldest_version() throws Exception {
+        a_rollback_publishes_nothing_and_a_duplicate_takes_effect_once(Boot.V3_5);
+    }
+
+    static Stream<Boot> others() {
+        return Boot.SUPPORTED.stream().filter(boot -> !boot.equals(Boot.V3_5));
+    }
+
     /** One test for all steps, because the start of the application takes most of the time. */
     @ParameterizedTest
-    @FieldSource("dev.tidings.e2e.boot.Boot#SUPPORTED")
+    @MethodSource("others")
     void a_rollback_publishes_nothing_and_a_duplicate_takes_effect_once(Boot boot) throws Exception {
         var name = nameOf(boot);
         var url = server.jdbcUrl().replaceFirst("/[^/]+$", "/" + name);

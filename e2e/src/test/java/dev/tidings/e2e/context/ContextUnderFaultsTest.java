@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The tenant of each booking reaches all its handlers, on RabbitMQ and PostgreSQL, while processes are killed. */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-large")
 class ContextUnderFaultsTest {
 
     private static final int WAVE = 30;

@@ -28,11 +28,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random bookings of several tenants, and of none, pass every kind of handler. Some attempts fail. */
+@Tag("faults")
 class TenantsApartTest {
 
     private static final int BOOKINGS = 60;

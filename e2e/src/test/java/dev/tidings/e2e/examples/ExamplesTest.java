@@ -9,16 +9,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The projects in {@code examples} pass their tests with the artifacts of this build. */
-@Tag("faults")
+@Tag("release-examples")
 class ExamplesTest {
 
     private static final Path EXAMPLES = Tools.ROOT.resolve("examples");
+    private static final Path SPRING = EXAMPLES.resolve("spring-jpa");
     private static final Path WORK = Path.of("target", "examples").toAbsolutePath();
 
     /** None of these JVMs lives long enough for the second compiler to pay. */
@@ -32,14 +34,26 @@ class ExamplesTest {
     }
 
     @Test
-    void the_maven_projects_pass_their_tests_and_the_checks_of_this_repository() throws Exception {
-        var projects = mavenProjects();
+    @Tag("sample")
+    void the_spring_project_passes_its_tests() throws Exception {
+        test(List.of(SPRING), "--projects=" + SPRING.getFileName());
+    }
+
+    @Test
+    void the_other_maven_projects_pass_their_tests() throws Exception {
+        var others = new ArrayList<>(mavenProjects());
+        others.remove(SPRING);
+        test(others, "--projects=!" + SPRING.getFileName());
+    }
+
+    private static void test(List<Path> projects, String selection) throws Exception {
         for (var project : projects) {
             sharePrograms(project.resolve("target"));
             Tools.emptied(project.resolve("target/surefire-reports"));
         }
 
-        Tools.maven(EXAMPLES, repository, WORK.resolve("maven.log"), "-DargLine=" + CHEAP_JVM, "--fail-at-end", "test");
+        Tools.maven(
+                EXAMPLES, repository, WORK.resolve("maven.log"), "-DargLine=" + CHEAP_JVM, selection, "-fae", "test");
 
         assertThat(projects)
                 .as("projects with a report of their tests; examples/pom.xml must list each")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills the whole demo while users register, and restarts it with its data. */
-@Tag("faults")
+@Tag("release-examples")
 class DemoKilledTest {
 
     private static final int BEFORE_THE_KILL = 150;

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** A short {@link FaultRun}. Use {@code -Dfaults.users=20000 -Dfaults.faults=40 -Dfaults.seed=…} for a long one. */
 @Tag("rabbitmq")
-@Tag("faults")
 @Timeout(value = 45, unit = TimeUnit.MINUTES)
+@Tag("release-large")
 class FaultRunTest {
 
     @Test

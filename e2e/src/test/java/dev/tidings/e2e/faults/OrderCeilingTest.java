@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  * for a long run.
  */
 @Tag("rabbitmq")
-@Tag("faults")
 @Timeout(1_800)
+@Tag("release-large")
 class OrderCeilingTest {
 
     private static final int EVENTS = Integer.getInteger("tidings.order.ceiling", 1_000);

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dtidings.order.broken=20} for a long run. The hot subject adds one step for every five others.
  */
 @Tag("rabbitmq")
-@Tag("faults")
 @Timeout(3_600)
+@Tag("release-large")
 class OrderUnderFaultsTest {
 
     private static final int WALKERS = Integer.getInteger("tidings.order.walkers", 100);

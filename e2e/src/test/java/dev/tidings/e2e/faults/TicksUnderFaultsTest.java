@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A message for each second, while instances are killed or frozen in the middle of a tick, and the broker restarts. */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-large")
 class TicksUnderFaultsTest {
 
     /** The trigger notes each stored tick, and holds its transaction while the test has the advisory lock. */

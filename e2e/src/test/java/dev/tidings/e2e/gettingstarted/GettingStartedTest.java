@@ -1,9 +1,11 @@
 package dev.tidings.e2e.gettingstarted;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The program of docs/guide/getting-started.md does what the page says. */
+@Tag("faults")
 class GettingStartedTest extends WelcomePageTest {
 
     @Test

@@ -36,7 +36,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * load, each moves to Tidings between two that stay. In the end all three have moved.
  */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-examples")
 class MoveFromSpringAmqpTest {
 
     private static final List<String> SERVICES = List.of("customers", "orders", "billing");

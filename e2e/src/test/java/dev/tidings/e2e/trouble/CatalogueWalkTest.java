@@ -22,9 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
  * applies the remedy, and sees all of them clear. The cases run side by side, on RabbitMQ and PostgreSQL.
  * {@code -Dtidings.troubles=REGEX} chooses cases by their codes.
  */
-@Tag("faults")
 @Tag("rabbitmq")
 @Tag("prometheus")
+@Tag("release-prometheus")
 class CatalogueWalkTest {
 
     @TempDir

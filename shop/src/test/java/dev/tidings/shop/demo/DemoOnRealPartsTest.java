@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./tidings demo --once} with {@code TIDINGS_BROKER_URI} and {@code TIDINGS_DATABASE_URL} set. */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-examples")
 class DemoOnRealPartsTest {
 
     @Test

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.shop.demo.Http.Answer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Each service describes the messages that it sends and receives. */
 @ExtendWith(World.Extension.class)
+@Tag("faults")
 class DescribedMessagesTest {
 
     private static Answer ask(World world, Part service, String accept) throws IOException, InterruptedException {

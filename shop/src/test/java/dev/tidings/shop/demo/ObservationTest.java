@@ -16,8 +16,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code ./tidings demo --observe} on Debian's Prometheus and Alertmanager. */
-@Tag("faults")
 @Tag("prometheus")
+@Tag("release-prometheus")
+@Tag("sample")
 class ObservationTest {
 
     private static final Path OPERATIONS = Path.of("..", "ops").toAbsolutePath().normalize();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import picocli.CommandLine;
  * Copy them into the documentation if they changed on purpose.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release-examples")
 class ObservedShopTest {
 
     private static final Path PAGE = Path.of("..", "docs", "operations", "explain.md");

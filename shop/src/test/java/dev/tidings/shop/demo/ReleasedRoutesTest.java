@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
@@ -16,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** HTTP clients that were written for a release keep working. */
 @ExtendWith(World.Extension.class)
+@Tag("faults")
 class ReleasedRoutesTest {
 
     private static final String KEY = "Idempotency-Key";

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each service alone, also without its broker or its database. */
+@Tag("release-examples")
 class ServiceAloneTest {
 
     private static final String AUDIT = "audit.queue";

@@ -32,6 +32,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** user-service wants to remove a field, and asks the running shop which subscribers need it. */
 @Tag("rabbitmq")
+@Tag("release-examples")
 class WhoBreaksTest {
 
     private static final Path GUIDE = Path.of("..", "docs", "guide", "evolving-events.md");

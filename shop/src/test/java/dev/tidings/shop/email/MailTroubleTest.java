@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Mails that cannot be sent at once. */
 @EmailServiceTest
+@Tag("faults")
 class MailTroubleTest {
 
     /** Counts transactions that have been idle for longer than a moment. */

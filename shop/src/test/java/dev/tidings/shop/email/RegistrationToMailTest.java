@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.shop.demo.Http;
 import dev.tidings.shop.demo.World;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 /** user-service and email-service together, on a real broker. */
 @ExtendWith(World.Extension.class)
+@Tag("faults")
 class RegistrationToMailTest {
 
     private static final String TRACE_ID = "0af7651916cd43dd8448eb211c80319c";

@@ -36,7 +36,7 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.SmartDataSource;
 
 /** The handler of email-service, tested with a crash at every point; see docs/guide/testing.md. */
-@Tag("faults")
+@Tag("release-examples")
 class WelcomeCrashTest {
 
     private static final UUID ADA = UUID.fromString("00000000-0000-4000-8000-000000000001");

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -33,6 +34,7 @@ import org.springframework.test.jdbc.JdbcTestUtils;
 @SpringBootTest(webEnvironment = RANDOM_PORT, properties = "spring.config.name=shop,user-service")
 @ContextConfiguration(initializers = ServiceDatabase.class)
 @AutoConfigureTidings
+@Tag("faults")
 class RegistrationTest {
 
     private static final String A = "a".repeat(64);

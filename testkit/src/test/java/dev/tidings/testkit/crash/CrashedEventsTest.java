@@ -14,9 +14,11 @@ import dev.tidings.eventstore.StreamId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A wallet that pays for purchases, and a projection that informs the shop. */
+@Tag("faults")
 class CrashedEventsTest {
 
     @EventType("purchase.asked")

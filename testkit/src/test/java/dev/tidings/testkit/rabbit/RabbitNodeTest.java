@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("rabbitmq")
+@Tag("release-tools")
 class RabbitNodeTest {
 
     private static final String NODES = "glob:**/tidings-rabbit-*";
 
     @Test
-    @Tag("faults")
     void a_confirmed_message_survives_kill_and_stop() throws Exception {
         try (var node = RabbitNode.start()) {
             publishConfirmed(node, "kept");
@@ -62,7 +62,6 @@ class RabbitNodeTest {
     }
 
     @Test
-    @Tag("faults")
     void an_ending_jvm_leaves_nothing_behind(@TempDir Path directory) throws Exception {
         Process run = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
@@ -121,7 +120,6 @@ class RabbitNodeTest {
     }
 
     @Test
-    @Tag("faults")
     void the_configuration_survives_a_restart() {
         try (var node = RabbitNode.builder()
                 .config("heartbeat = 17", "channel_max = 33")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("faults")
+@Tag("release-tools")
 class DatabaseProcessTest {
 
     /** An interrupted run must not leave servers behind. */

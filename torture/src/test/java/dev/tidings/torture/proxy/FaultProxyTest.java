@@ -25,6 +25,7 @@ class FaultProxyTest {
 
     @Test
     @Tag("rabbitmq")
+    @Tag("release-tools")
     void a_swallowed_confirm_does_not_arrive() throws Exception {
         try (var proxy = new FaultProxy("test", RabbitNode.shared().port(), Protocol.AMQP)) {
             var factory = new ConnectionFactory();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-tools")
 class CopiesTest {
 
     @Test

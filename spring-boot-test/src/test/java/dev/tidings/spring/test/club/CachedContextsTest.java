@@ -10,6 +10,7 @@ import dev.tidings.spring.test.club.Club.UserCreated;
 import dev.tidings.spring.test.club.Club.WelcomeSent;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
@@ -20,6 +21,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Two test classes with different contexts on one database, run as JUnit runs them. */
+@Tag("faults")
 class CachedContextsTest {
 
     static class Case {

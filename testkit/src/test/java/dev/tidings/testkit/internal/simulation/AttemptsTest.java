@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,6 +71,7 @@ class AttemptsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("faults")
     void mishaps_do_not_use_up_the_only_attempt(Kind kind) throws Exception {
         TidingsTest.inMemory()
                 .lots(5)

@@ -16,6 +16,7 @@ import dev.tidings.Subscription;
 import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Waiting messages share a transaction, and a problem with one message affects no other. */
@@ -200,6 +201,7 @@ class BatchesTest {
     }
 
     @Test
+    @Tag("faults")
     void a_batch_advances_the_inbox() {
         handledBy((message, tx) -> {});
         // Before the first handled message, the retention is measured from the start.

@@ -20,7 +20,7 @@ class EventSimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("faults")
+    @Tag("release-planted")
     void a_planted_bug_of_the_event_store_is_found(PlantedEventBug bug) {
         var found = LongStream.range(0, PATIENCE)
                 .mapToObj(seed -> new EventSchedule(seed, bug).run())

@@ -39,7 +39,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("faults")
+    @Tag("release-planted")
     void a_planted_bug_is_found(PlantedBug bug) {
         var found = LongStream.range(0, PATIENCE)
                 .mapToObj(seed -> new DeliverySchedule(seed, bug).run())
