@@ -117,6 +117,21 @@ class WithoutFlywayTest {
     }
 
     @Test
+    void a_schema_with_the_name_of_the_role_is_not_created_in_front_of_existing_tables() {
+        database.run("grant create on database tidings to deckhand");
+        var application = asDeckhand().withPropertyValues("tidings.store.schema=deckhand");
+        try {
+            assertRefused(application, "tidings.store.schema", "alter role deckhand set search_path = public");
+
+            database.run("alter role deckhand set search_path = public");
+
+            application.run(context -> assertThat(context).hasNotFailed());
+        } finally {
+            database.run("drop owned by deckhand cascade; revoke create on database tidings from deckhand");
+        }
+    }
+
+    @Test
     void the_migration_can_be_switched_off() {
         assertRefused(application().withPropertyValues("tidings.store.migrate=false"), "no tables of Tidings");
     }
