@@ -138,10 +138,13 @@ enum PlantedEventBug {
         return finder;
     }
 
+    /** Makes all appends use {@code event_append}, also those of a single event. */
+    static void closeShortCut(OwnSchema schema) throws SQLException {
+        edit("event_append_one", "\nbegin\n", "\nbegin return null;\n").in(schema);
+    }
+
     void plant(OwnSchema schema) throws SQLException {
-        if (edits.stream().anyMatch(edit -> edit.function().equals("event_append")))
-            edit("event_append_one", "\nbegin\n", "\nbegin return null;\n")
-                    .in(schema); // so that all appends use event_append
+        if (edits.stream().anyMatch(edit -> edit.function().equals("event_append"))) closeShortCut(schema);
         for (var edit : edits) edit.in(schema);
         if (!sql.isEmpty()) schema.execute(sql);
     }

@@ -8,10 +8,12 @@ import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;
 import java.lang.reflect.InvocationTargetException;
 import java.sql.SQLException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -57,6 +59,19 @@ class PlantedEventBugsTest {
         for (int attempt = 0; found == null && attempt < MOST_ATTEMPTS; attempt++) found = hunt(bug);
 
         assertThat(found).as("not a bug that is planted badly").isNotNull().isNotInstanceOf(SQLException.class);
+    }
+
+    /** Most cases append single events, so they would miss a real bug in the append of several. */
+    @Test
+    void without_a_bug_the_same_cases_pass_on_the_general_append() throws Throwable {
+        var finders = Stream.of(PlantedEventBug.values()).map(PlantedEventBug::finder);
+        try (var schema = OwnSchema.in(pool)) {
+            PlantedEventBug.closeShortCut(schema);
+            for (var finder : finders.distinct().toList()) {
+                run(finder, schema);
+                schema.empty();
+            }
+        }
     }
 
     /** @return null if the case passes */
