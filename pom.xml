@@ -521,7 +521,7 @@
                 <configuration>
                   <!-- Ours alone: each test starts a JVM with thousands of others' classes. -->
                   <includes>
-                    <include>tidings.*</include>
+                    <include>dev.tidings.*</include>
                   </includes>
                 </configuration>
               </execution>

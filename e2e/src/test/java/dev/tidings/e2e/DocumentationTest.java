@@ -169,7 +169,7 @@ class DocumentationTest {
     private static boolean runsInCi(String code, MatchResult method) {
         var own = code.substring(code.lastIndexOf("\n\n", method.start()), method.end());
         Predicate<String> hasTag = tag -> own.contains("@Tag(\"" + tag) || code.contains("\n@Tag(\"" + tag);
-        return hasTag.test("sample") || !hasTag.test("release-");
+        return !code.contains("@EnabledIf") && (hasTag.test("sample") || !hasTag.test("release-"));
     }
 
     private static Snippets snippets() throws IOException {

@@ -11,21 +11,17 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A process with 128 MB of heap reads far more than that. These tests write gigabytes, so they run only with
- * {@code -Dtidings.long=true}.
- */
-@Tag("long")
-@EnabledIfSystemProperty(named = "tidings.long", matches = "true")
+/** A process with 128 MB of heap reads far more than that. */
+@Tag("release-large")
 class SmallHeapTest {
 
     @TempDir
     Path directory;
 
     @Test
+    @Tag("sample")
     void a_projection_passes_300_events_of_300_kb() throws Exception {
         assertPasses("projection", 300, 300_000, "");
     }
@@ -46,6 +42,7 @@ class SmallHeapTest {
     }
 
     @Test
+    @Tag("rabbitmq")
     void the_relay_passes_a_gigabyte() throws Exception {
         assertPasses("relay", 2_000, 500_000, RabbitNode.shared().uri().toString());
     }

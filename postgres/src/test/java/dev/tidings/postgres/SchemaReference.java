@@ -18,11 +18,8 @@ final class SchemaReference {
     private static final Pattern COMMENT = Pattern.compile("\\{comment ([^}]+)}");
     private static final Pattern LIST = Pattern.compile("(?m)^\\{wrap}(.*)$");
     private static final int WIDTH = 120;
-
-    private static final String HEADING = """
-        -- %s
-        -- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
-        """;
+    private static final String NOTICE =
+            "-- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.\n";
 
     /** @param names matches the start of its objects' names */
     private record Subject(String file, String title, String names) {}
@@ -59,7 +56,7 @@ final class SchemaReference {
                 var definition = rows.getString("definition")
                         .replaceAll("\\b" + schema + "\\.", "")
                         .replaceAll("\\b" + schema + "\\b", PostgresStore.DEFAULT_SCHEMA);
-                files.putIfAbsent(subject.file() + ".sql", HEADING.formatted(subject.title()));
+                files.putIfAbsent(subject.file() + ".sql", "-- " + subject.title() + "\n" + NOTICE);
                 files.merge(subject.file() + ".sql", "\n" + readable(definition, comments) + "\n", String::concat);
             }
         } finally {

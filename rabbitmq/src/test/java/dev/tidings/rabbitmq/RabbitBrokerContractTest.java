@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("rabbitmq")
+@SuppressWarnings("JUnitMethodInvoked") // only an override can give an inherited case a tag
 class RabbitBrokerContractTest implements BrokerContract, OrderedQueueContract, TemporaryQueueContract {
 
     /** Not the shared node, because the contract stops it. It ends with the JVM. */
@@ -40,8 +41,8 @@ class RabbitBrokerContractTest implements BrokerContract, OrderedQueueContract, 
     }
 
     @Test
-    @Tag("release-contracts")
     @Override
+    @Tag("faults")
     public void a_publish_is_not_sent_during_an_outage() {
         BrokerContract.super.a_publish_is_not_sent_during_an_outage();
     }

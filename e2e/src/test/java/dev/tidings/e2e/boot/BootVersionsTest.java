@@ -72,17 +72,21 @@ class BootVersionsTest {
     @Test
     @Tag("sample")
     void the_application_works_on_the_oldest_version() throws Exception {
-        a_rollback_publishes_nothing_and_a_duplicate_takes_effect_once(Boot.V3_5);
+        theApplicationWorksOn(Boot.V3_5);
     }
 
     static Stream<Boot> others() {
         return Boot.SUPPORTED.stream().filter(boot -> !boot.equals(Boot.V3_5));
     }
 
-    /** One test for all steps, because the start of the application takes most of the time. */
     @ParameterizedTest
     @MethodSource("others")
     void a_rollback_publishes_nothing_and_a_duplicate_takes_effect_once(Boot boot) throws Exception {
+        theApplicationWorksOn(boot);
+    }
+
+    /** One test for all steps, because the start of the application takes most of the time. */
+    private static void theApplicationWorksOn(Boot boot) throws Exception {
         var name = nameOf(boot);
         var url = server.jdbcUrl().replaceFirst("/[^/]+$", "/" + name);
         database(server.jdbcUrl()).sql("create database " + name).update();
