@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(
         value = {OS.LINUX, OS.MAC},
         disabledReason = "it is a script of bash")
+@Tag("release-tools")
 class TestVerbTest {
 
     private static final String RABBITMQ = "usr/lib/rabbitmq/bin/rabbitmq-server";

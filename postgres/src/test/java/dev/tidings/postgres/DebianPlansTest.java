@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's PostgreSQL 15 with its default configuration, if it is installed. */
-@Tag("faults")
+@Tag("release-large")
 class DebianPlansTest implements PlansContract {
 
     @TempDir

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
  * supports.
  */
 @Tag("release-contracts")
-@Tag("sample")
 class LeastPrivilegesTest implements StoreContract {
 
     private static final String MIGRATOR = "shop_migrator";
@@ -105,12 +104,14 @@ class LeastPrivilegesTest implements StoreContract {
 
     /** This server compiles expensive plans, which the embedded one does not. */
     @Test
+    @Tag("sample")
     void the_server_compiles_statements_as_it_does_by_default() throws SQLException {
         assertThat(schema.text("show server_version_num")).startsWith("15");
         assertThat(schema.text("select pg_jit_available()::text")).isEqualTo("true");
     }
 
     @Test
+    @Tag("sample")
     void a_role_without_tables_can_maintain_the_inbox() throws Exception {
         var inbox = schema.store().inbox();
         inbox.keep(Map.of(), Duration.ofDays(7));
@@ -123,6 +124,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void an_upgrade_by_a_superuser_leaves_everything_to_the_owner() throws Exception {
         var all = Migrations.script("upgraded");
         execute(grants("upgraded"));
@@ -138,6 +140,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void the_function_that_raises_sequences_has_the_owner_and_the_grants_of_those_for_the_inbox() throws Exception {
         var all = Migrations.script("mixed");
         int last = all.indexOf("\n-- V16");
@@ -154,6 +157,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void a_role_without_tables_can_raise_the_sequences() throws Exception {
         schema.execute(
                 "insert into {schema}.event_projection (name, shard, shards, position, family, is_live, views, tables)"
@@ -165,6 +169,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void functions_of_the_owner_ignore_other_schemas() throws Exception {
         try (var connection = requireNonNull(service).getConnection();
                 var statement = connection.createStatement()) {
@@ -178,6 +183,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void a_role_can_drop_only_days_of_the_inbox() throws SQLException {
         assertThatThrownBy(() -> schema.execute("select {schema}.inbox_drop_day('outbox')"))
                 .isInstanceOf(SQLException.class)
@@ -187,6 +193,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void the_start_names_missing_rights_of_a_role() throws SQLException {
         assertThatCode(() -> schema.store().verify()).doesNotThrowAnyException();
 
@@ -205,6 +212,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void a_service_runs_without_the_right_to_record_its_queues() throws SQLException {
         for (var table : PostgresServiceRecords.TABLES)
             revoke("all on " + schema.name() + "." + table + " from " + SERVICE);
@@ -230,6 +238,7 @@ class LeastPrivilegesTest implements StoreContract {
     record Knocked(String who) {}
 
     @Test
+    @Tag("sample")
     void functions_of_others_in_the_schema_need_no_right() throws SQLException {
         execute("create function " + schema.name() + ".reset_statistics() returns int language sql as 'select 1'; "
                 + "revoke all on function " + schema.name() + ".reset_statistics() from public, " + SERVICE);
@@ -240,6 +249,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void the_start_names_a_missing_right_on_the_version() throws SQLException {
         revoke("all on function " + schema.name() + ".store_version() from public, " + SERVICE);
 
@@ -249,6 +259,7 @@ class LeastPrivilegesTest implements StoreContract {
     }
 
     @Test
+    @Tag("sample")
     void a_server_with_no_connection_left_is_an_outage() throws SQLException {
         execute("create role shop_second login connection limit 1 in role " + SERVICE);
         try (var pool = OwnSchema.pool(requireNonNull(server).jdbcUrl(), "shop_second", "")) {

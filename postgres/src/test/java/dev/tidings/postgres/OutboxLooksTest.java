@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.Tidings;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Twenty sagas are due at once for the look whether their commands have left the outbox. */
+@Tag("faults")
 class OutboxLooksTest {
 
     private static final int SAGAS = 20;

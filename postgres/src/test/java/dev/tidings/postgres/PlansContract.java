@@ -150,6 +150,7 @@ interface PlansContract {
     }
 
     @Test
+    @Tag("sample")
     default void functions_with_planner_hints_turn_jit_off() throws SQLException {
         GrownTables.small(pool(), "hinted");
         var names = new ArrayList<String>();
@@ -165,6 +166,7 @@ interface PlansContract {
 
     /** The other functions read no tables, or change tables themselves. */
     @Test
+    @Tag("sample")
     default void functions_that_read_tables_have_planner_hints() throws SQLException {
         GrownTables.small(pool(), "hinted");
         var names = new TreeSet<>(Migrations.functions());

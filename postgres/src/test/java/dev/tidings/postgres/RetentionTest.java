@@ -25,10 +25,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Old sagas, answers and append ids disappear, and their late copies repeat nothing. */
+@Tag("faults")
 class RetentionTest {
 
     private static final Duration MONTH = Duration.ofDays(30);

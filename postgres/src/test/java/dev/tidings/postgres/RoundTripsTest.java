@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The round trips to the database on each path, as docs/operations/sizing.md lists them. Each count includes one
  * statement of the application, unless the test says otherwise.
  */
+@Tag("faults")
 class RoundTripsTest {
 
     private static final String QUEUE = "moves.queue";

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A batch reads only its own rows, although the planner takes a table with a backlog for empty (H56). */
+@Tag("faults")
 class StaleStatisticsTest {
 
     private static final String OUTBOX_ROWS = DeadRows.insert(100);

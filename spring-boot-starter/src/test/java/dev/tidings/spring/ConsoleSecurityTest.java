@@ -80,6 +80,7 @@ class ConsoleSecurityTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_form_passes_the_csrf_filter_with_all_its_letters() throws Exception {
         var operator = new WebUser();
         var login = operator.form(defaults.resolve("../login"), "/login");
@@ -94,6 +95,7 @@ class ConsoleSecurityTest {
     }
 
     @Test
+    @Tag("release-large")
     void an_instance_without_sessions_accepts_the_forms_of_another() throws Exception {
         var captain = WebUser.basic("CAPTAIN");
 
@@ -124,6 +126,7 @@ class ConsoleSecurityTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_script_needs_only_its_login_where_the_csrf_filter_leaves_it_alone() throws Exception {
         var count = "{\"service\": \"tidings\", \"verb\": \"replay\", \"queue\": \"any.queue\"}";
 
@@ -158,6 +161,7 @@ class ConsoleSecurityTest {
     }
 
     @Test
+    @Tag("release-large")
     void it_works_behind_a_proxy_with_a_prefix() throws Exception {
         var operator = WebUser.basic("TIDINGS_OPERATOR");
         var form = operator.form(choice(defaults, "any.queue"), "activity/new");
@@ -172,6 +176,7 @@ class ConsoleSecurityTest {
     }
 
     @Test
+    @Tag("release-large")
     void it_shows_the_applications_own_schema_and_broker() throws Exception {
         var viewer = WebUser.basic("TIDINGS_VIEWER");
 

@@ -9,6 +9,7 @@ import dev.tidings.spring.test.TestMessages;
 import dev.tidings.spring.test.club.Club.MemberJoined;
 import dev.tidings.spring.test.club.Club.UserCreated;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
@@ -20,6 +21,7 @@ import org.springframework.test.context.transaction.TestTransaction;
 @DataJpaTest
 @AutoConfigureTidings
 @Import(Members.class)
+@Tag("faults")
 class SliceTest {
 
     @Autowired
