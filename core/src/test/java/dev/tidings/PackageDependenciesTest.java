@@ -14,7 +14,9 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.saga.SagaDefinition;
+import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.saga.Saga;
+import dev.tidings.spi.Transactions;
 
 /**
  * Dependencies point one way: the API ← the interfaces of adapters (spi) ← the engines (internal) ← {@link Tidings}.
@@ -50,6 +52,7 @@ class PackageDependenciesTest {
             .beFreeOfCycles()
             // A static factory of an interface names its implementation.
             .ignoreDependency(type(Subscription.class), type(QueueSubscription.class))
+            .ignoreDependency(type(Transactions.class), type(JdbcTransactions.class))
             .ignoreDependency(type(Saga.class), type(SagaDefinition.class));
 
     @ArchTest

@@ -100,6 +100,11 @@ public final class DatabaseOutage {
         return hasState(failure, "40001|40P01");
     }
 
+    /** Returns whether the transaction or its server is read-only, and has refused a write: 25006. */
+    public static boolean isReadOnly(Throwable failure) {
+        return hasState(failure, "25006");
+    }
+
     /** Returns whether a statement waited for a lock for longer than it may: 55P03. */
     public static boolean isLockTimeout(Throwable failure) {
         return hasState(failure, "55P03");

@@ -1,6 +1,9 @@
 package dev.tidings.spi;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.transaction.JdbcTransactions;
 import java.sql.Connection;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,8 +37,8 @@ public interface Transactions {
 
     /**
      * Returns whether a rollback to a savepoint undoes all changes since then. Default true. False if a framework holds
-     * changes outside the connection until the commit, as a persistence context does. Tidings uses it only for the
-     * default of {@link #havePersistenceContext}.
+     * changes outside the connection until the commit, as a persistence context does. Tidings then uses the store's
+     * transactions for work that runs no handler.
      */
     default boolean goBackToSavepoints() {
         return true;
@@ -43,16 +46,25 @@ public interface Transactions {
 
     /**
      * Returns whether each transaction has a persistence context, which keeps entities and may belong to one tenant.
-     * With interceptors or propagated extensions, handlers then share no transaction. Default: the opposite of
+     * Handlers then share a transaction only if Tidings can clear that context, and if there are no interceptors or
+     * propagated extensions. Default: the opposite of
      * {@link #goBackToSavepoints}.
      */
     default boolean havePersistenceContext() {
         return !goBackToSavepoints();
     }
 
+    /**
+     * Returns the most connections that the pool opens; default 0, for unknown. Handlers leave some of them free, so that
+     * one which needs a second connection gets it.
+     */
+    default int poolSize() {
+        return 0;
+    }
+
     /** Returns transactions on the connections of a pool, at the isolation level READ COMMITTED. */
     static Transactions jdbc(DataSource dataSource) {
-        return new JdbcTransactions(dataSource);
+        return new JdbcTransactions(requireNonNull(dataSource, "dataSource"), dataSource::getConnection);
     }
 
     /** Returns transactions for services without a database. A call for a connection throws an exception. */

@@ -175,7 +175,12 @@ class DocumentationTest {
     private static Snippets snippets() throws IOException {
         var snippets = new Snippets();
         for (var place : List.of(
-                "e2e/src/test", "testkit/src/test", "spring-boot-test/src/test", "shop/src/test", "shop/src/main"))
+                "e2e/src/test",
+                "testkit/src/test",
+                "spring-boot-starter/src/test",
+                "spring-boot-test/src/test",
+                "shop/src/test",
+                "shop/src/main"))
             for (var source : files(ROOT.resolve(place).resolve("java"), ".java"))
                 snippets.addFrom(Files.readString(source));
         return snippets;

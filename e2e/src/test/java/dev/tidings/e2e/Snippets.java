@@ -33,6 +33,7 @@ final class Snippets {
         if (code.startsWith("import ")) return code;
         var imports = IMPORT.matcher(source)
                 .results()
+                .filter(line -> !line.group().contains(".Fleet.")) // stands for the reader's own types
                 .filter(each -> uses(code, each.group(1)))
                 .map(MatchResult::group)
                 .collect(joining("\n"));

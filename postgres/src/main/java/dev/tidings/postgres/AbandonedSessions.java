@@ -20,8 +20,11 @@ final class AbandonedSessions {
     /**
      * Ends a session that waits for its client in a transaction. Returns false if it still works, and no row if it is
      * gone. A session that has got the same process id began its transaction later.
+     *
+     * <p>It acts as the login. A role that the pool has set can neither see nor end the sessions of its login.
      */
     private static final String END = """
+        select set_config('role', 'none', true);
         select case when wait_event in ('ClientRead', 'ClientWrite') then pg_terminate_backend(pid) else false end
           from pg_stat_activity
          where pid = ? and usename = session_user and datname = current_database()
@@ -49,7 +52,9 @@ final class AbandonedSessions {
         try (var statement = connection.prepareStatement(END)) {
             statement.setInt(1, session.pid());
             statement.setLong(2, (System.nanoTime() - session.abandonedAt()) / 1_000_000);
-            try (var row = statement.executeQuery()) {
+            statement.execute();
+            statement.getMoreResults();
+            try (var row = statement.getResultSet()) {
                 return !row.next() || row.getBoolean(1);
             }
         } catch (SQLException e) {

@@ -1,5 +1,7 @@
 package dev.tidings.postgres;
 
+import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.spi.DatabaseOutage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -7,8 +9,6 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Arrays;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +19,6 @@ final class BoundedCalls {
 
     /** Longer than for a single statement, because a timeout costs the application its transaction. */
     static final Duration QUICK = Duration.ofSeconds(20);
-
-    private static final String READ_ONLY = "25006";
 
     private final Database database;
 
@@ -50,8 +48,8 @@ final class BoundedCalls {
         return proxy(port, (method, arguments) -> {
             if (arguments == null || !(arguments[0] instanceof Connection connection))
                 return invoke(adapter, method, arguments);
-            var lent = isRepeatable ? LentConnection.of(connection) : null;
-            if (lent != null) lent.markRepeatable();
+            if (isRepeatable && LastWrites.of(connection) instanceof HeldWrites held) held.markRepeatable();
+            database.home().require(connection);
             try {
                 return database.timeouts()
                         .within(method, timeout, connection, open -> invoke(adapter, method, arguments));
@@ -64,18 +62,9 @@ final class BoundedCalls {
 
     /** A standby refuses a write with the same state, which counts as an outage. So the failure is no cause. */
     private static void refuseIfMarkedReadOnly(Connection transaction, SQLException failure) throws SQLException {
-        if (READ_ONLY.equals(failure.getSQLState()) && !transaction.isClosed() && transaction.isReadOnly())
+        if (DatabaseOutage.isReadOnly(failure) && !transaction.isClosed() && transaction.isReadOnly())
             throw new IllegalStateException(
                     "The transaction is read-only, so Tidings can store nothing in it: " + failure.getMessage());
-    }
-
-    /** Returns the pool for transactions that Tidings begins: to the primary only, with a timeout for their end. */
-    DataSource connections(DataSource pool) {
-        return proxy(
-                DataSource.class,
-                (method, arguments) -> method.getName().equals("getConnection") && arguments == null
-                        ? LentConnection.around(database.connect(), database.timeouts())
-                        : invoke(pool, method, arguments));
     }
 
     interface Calls {
@@ -84,12 +73,10 @@ final class BoundedCalls {
     }
 
     @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
-    static <T> T proxy(Class<T> type, Calls calls, Class<?>... more) {
-        var types = Arrays.copyOf(more, more.length + 1);
-        types[more.length] = type;
+    static <T> T proxy(Class<T> type, Calls calls) {
         return type.cast(Proxy.newProxyInstance(
                 BoundedCalls.class.getClassLoader(),
-                types,
+                new Class<?>[] {type},
                 (self, method, arguments) ->
                         method.getName().equals("equals") ? self == arguments[0] : calls.answer(method, arguments)));
     }

@@ -3,6 +3,7 @@ package dev.tidings.postgres;
 import dev.tidings.spi.DatabaseOutage;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Database {
 
     private static final int NOT_ASKED = -1;
+    private static final int MOST_DISCARDED = 5;
 
     /** The first timeout of the statements that run all the time. They usually take milliseconds. */
     private static final Duration QUICK = Duration.ofSeconds(10);
@@ -25,6 +27,7 @@ final class Database {
     private final Duration timeout;
     private final AbandonedSessions abandoned = new AbandonedSessions();
     private final NetworkTimeouts timeouts = new NetworkTimeouts(abandoned);
+    private final HomeDatabase home = new HomeDatabase(this);
     private volatile boolean requiresPrimary;
     private volatile int level = NOT_ASKED; // isolation level of the pool, read only once
 
@@ -47,6 +50,10 @@ final class Database {
         requiresPrimary = true;
     }
 
+    HomeDatabase home() {
+        return home;
+    }
+
     NetworkTimeouts timeouts() {
         return timeouts;
     }
@@ -63,7 +70,7 @@ final class Database {
     private <R extends @Nullable Object> R call(Work<R> work, Duration first) throws SQLException {
         Work<R> alone =
                 connection -> beginsReadCommitted(connection) ? work.with(connection) : transact(connection, work);
-        try (var connection = connect()) {
+        try (var connection = home.connect()) {
             return timeouts.within(work.getClass(), first, connection, open -> autoCommitting(open, alone));
         }
     }
@@ -83,6 +90,17 @@ final class Database {
         return borrow(work, connection -> transact(connection, work));
     }
 
+    /** Does the same for statements that read whole tables. */
+    <R extends @Nullable Object> R transactPatiently(Work<R> work) throws SQLException {
+        try (var connection = home.connect()) {
+            return timeouts.around(
+                    work.getClass(),
+                    NetworkTimeouts.LONGEST,
+                    connection,
+                    open -> autoCommitting(open, plain -> transact(plain, work)));
+        }
+    }
+
     /** Lends a connection in auto-commit mode, at the pool's own isolation level. */
     <R extends @Nullable Object> R borrow(Work<R> work) throws SQLException {
         return borrow(work, work);
@@ -90,13 +108,27 @@ final class Database {
 
     /** @param caller the caller's lambda; its class tells one kind of call from another */
     private <R extends @Nullable Object> R borrow(Work<?> caller, Work<R> work) throws SQLException {
-        try (var connection = connect()) {
+        try (var connection = home.connect()) {
             return timeouts.around(caller.getClass(), timeout, connection, open -> autoCommitting(open, work));
         }
     }
 
-    /** Takes a connection from the pool, as the pool has set it up. */
+    /**
+     * Takes a connection from the pool, as the pool has set it up. After a switchover, the pool may be full of read-only
+     * ones, and a loop that met one in each pass would pause for minutes.
+     */
     Connection connect() throws SQLException {
+        for (int discarded = 1; ; discarded++) {
+            try {
+                return connectOnce();
+            } catch (SQLException e) {
+                if (discarded == MOST_DISCARDED || !DatabaseOutage.isReadOnly(e) || e instanceof SQLTransientException)
+                    throw e;
+            }
+        }
+    }
+
+    private Connection connectOnce() throws SQLException {
         var connection = dataSource.getConnection();
         try {
             if (requiresPrimary && Standby.isReportedBy(connection))

@@ -7,6 +7,7 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
+import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Transactions;
@@ -51,7 +52,6 @@ public final class PostgresStore implements Store {
     private final Schema schema;
     private final Database database;
     private final Sequences sequences;
-    private final BoundedCalls bounded;
     private final OutboxParts outbox;
     private final Inbox inbox;
     private final Unhandled unhandled;
@@ -79,7 +79,7 @@ public final class PostgresStore implements Store {
         this.schema = schema;
         this.database = new Database(dataSource);
         this.sequences = new Sequences(schema);
-        this.bounded = new BoundedCalls(database);
+        var bounded = new BoundedCalls(database);
         var forPeople = Database.patient(dataSource);
         this.outbox = new OutboxParts(
                 bounded.quick(Outbox.class, new PostgresOutbox(schema, sequences)),
@@ -156,12 +156,16 @@ public final class PostgresStore implements Store {
     public void verify() {
         database.requirePrimary();
         sequences.watch();
-        new StoreCheck(database, schema, sequences, listening == null).run();
+        try {
+            new StoreCheck(database, schema, sequences, listening == null).run();
+        } finally {
+            database.home().watch();
+        }
     }
 
     @Override
     public Transactions transactions() {
-        return Transactions.jdbc(bounded.connections(dataSource));
+        return new JdbcTransactions(dataSource, () -> new HeldWrites(database.connect(), database.timeouts()));
     }
 
     @Override

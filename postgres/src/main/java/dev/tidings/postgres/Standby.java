@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Connections to a standby. If a URL names several hosts, the driver takes the first that answers, and a pool keeps
- * such a connection when the primary is back.
+ * Connections that cannot write: to a standby, or opened while a switchover made the database read-only. A pool keeps
+ * them when the primary is back.
  */
 final class Standby {
 
@@ -17,22 +17,24 @@ final class Standby {
     /** Needs no round trip. The report may be out of date after a promotion, or behind a pooler. */
     static boolean isReportedBy(Connection connection) throws SQLException {
         var session = Sessions.of(connection);
-        return session != null && "on".equals(session.getParameterStatus("in_hot_standby"));
+        return session != null
+                && ("on".equals(session.getParameterStatus("in_hot_standby"))
+                        || "on".equals(session.getParameterStatus("default_transaction_read_only")));
     }
 
     /**
-     * Asks the server, and returns false if it is the primary.
+     * Asks the server, and returns false if the connection can write.
      *
-     * @throws SQLException if it is a standby; the connection is then closed, so that the pool replaces it
+     * @throws SQLException if it cannot; the connection is then closed, so that the pool replaces it
      */
     static boolean discard(Connection connection) throws SQLException {
-        var answer = StoreInspection.strings(connection, "select pg_is_in_recovery()::text");
+        var answer = StoreInspection.strings(connection, "select current_setting('transaction_read_only')");
         if (!connection.getAutoCommit()) connection.rollback();
-        if (!answer.equals(List.of("true"))) return false;
+        if (!answer.equals(List.of("on"))) return false;
         connection.abort(Runnable::run);
         throw new SQLException(
-                "discarded a connection to a standby, because Tidings needs the primary. If the JDBC URL names several"
-                        + " hosts, add targetServerType=primary",
+                "discarded a connection to a standby or a read-only database, because Tidings needs the primary."
+                        + " If the JDBC URL names several hosts, add targetServerType=primary",
                 READ_ONLY);
     }
 }

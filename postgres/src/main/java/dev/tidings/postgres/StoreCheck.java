@@ -27,6 +27,7 @@ final class StoreCheck {
         try {
             database.borrow(connection -> {
                 requirePostgres(connection);
+                database.home().assumeAt(connection);
                 new TablesCheck(schema).run(connection);
                 sequences.checkIfAnother(connection);
                 if (listensOnPool) requireAnother();

@@ -29,14 +29,14 @@ final class DeclaredSubscriptions {
             addPatterns(queue, method, placeholders);
         } else {
             claim(queue.queue(), method.type(), method);
-            put(on(queue, method.type(), method));
+            put(on(queue, method.type(), method.handler()));
         }
         if (annotation.concurrency() != 0) lowerConcurrency(queue.queue(), annotation.concurrency());
     }
 
     @SuppressWarnings("unchecked") // the method takes RawData
     private void addPatterns(Subscription queue, SubscribeMethod method, UnaryOperator<String> placeholders) {
-        var handler = (MessageHandler<RawData>) (MessageHandler<?>) method;
+        var handler = (MessageHandler<RawData>) (MessageHandler<?>) method.handler();
         var pattern = placeholders.apply(method.annotation().pattern());
         try {
             for (var exchange : method.annotation().exchange())
@@ -72,7 +72,7 @@ final class DeclaredSubscriptions {
 
     private Subscription complete(Subscription subscription) {
         return subscription
-                .around(CurrentTransaction::bindingAround)
+                .around(TransactionalPublisher::bindingAround)
                 .concurrency(concurrency.getOrDefault(subscription.queue(), Subscription.DEFAULT_CONCURRENCY));
     }
 

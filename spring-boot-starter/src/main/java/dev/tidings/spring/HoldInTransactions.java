@@ -1,56 +1,46 @@
 package dev.tidings.spring;
 
-import dev.tidings.spi.PendingBatch;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/**
- * A listener that makes each writing transaction hold its messages until the commit. It registers when the transaction
- * begins, because Spring ignores a registration during the commit.
- */
+/** Gives each transaction its owner when it begins, because Spring ignores a registration during the commit. */
 final class HoldInTransactions implements BeanPostProcessor {
-
-    private final Function<TransactionExecution, PendingBatch> holding;
-
-    /**
-     * @param holding creates the batch at the first publish in a transaction; throws for a transaction of another
-     *     database
-     */
-    HoldInTransactions(Function<TransactionExecution, PendingBatch> holding) {
-        this.holding = holding;
-    }
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        if (bean instanceof ConfigurableTransactionManager manager)
-            manager.addListener(new Listener(Flushing.of(manager)));
+        listenTo(bean);
+        if (SpringTransaction.HAS_JPA) PersistenceContext.trackConnectionsOf(bean);
         return bean;
     }
 
-    private final class Listener implements TransactionExecutionListener {
+    static void listenTo(Object bean) {
+        if (bean instanceof ConfigurableTransactionManager manager
+                && manager.getTransactionExecutionListeners().stream().noneMatch(Listener.class::isInstance))
+            manager.addListener(new Listener(manager));
+    }
 
-        private final Flushing flushing;
-
-        Listener(Flushing flushing) {
-            this.flushing = flushing;
-        }
+    private record Listener(TransactionManager manager) implements TransactionExecutionListener {
 
         @Override
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-            boolean mayWrite = failure == null && transaction.isNewTransaction() && !transaction.isReadOnly();
-            if (!mayWrite || !TransactionSynchronizationManager.isSynchronizationActive()) return;
-            TransactionSynchronizationManager.registerSynchronization(
-                    new PendingUntilCommit(transaction, holding, flushing));
+            if (failure == null
+                    && transaction.isNewTransaction()
+                    && TransactionSynchronizationManager.isSynchronizationActive()
+                    && transaction instanceof TransactionStatus status)
+                TransactionSynchronizationManager.registerSynchronization(new SpringTransaction(manager, status));
         }
 
+        /** Comes after all callbacks of the application, and also for a savepoint. */
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            if (transaction.isNewTransaction()) PendingUntilCommit.commits(); // otherwise a savepoint
+            var current = SpringTransaction.ofThread();
+            if (current != null && current.is(transaction)) current.commits();
         }
     }
 }

@@ -1,14 +1,23 @@
 package dev.tidings.spring;
 
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.transaction.ConnectionLease;
+import dev.tidings.internal.transaction.ConnectionLimiter;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
+import dev.tidings.spi.WorkThread;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedRuntimeException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -20,31 +29,48 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class SpringTransactions implements Transactions, UsedKeys.Holder {
 
     private final PlatformTransactionManager manager;
-    private final Flushing flushing;
-    private final TransactionConnection connections;
+    private final DataSource dataSource;
+    private final boolean isLazy;
+    private final boolean mayDependOnTenant;
 
-    SpringTransactions(PlatformTransactionManager manager, TransactionConnection connections) {
+    SpringTransactions(PlatformTransactionManager manager, DataSource dataSource) {
+        var lazy = PoolOfHandlers.unwrap(dataSource, LazyConnectionDataSourceProxy.class);
         this.manager = manager;
-        this.flushing = Flushing.of(manager);
-        this.connections = connections;
+        this.dataSource = dataSource;
+        this.isLazy = lazy != null;
+        this.mayDependOnTenant = PoolOfHandlers.unwrap(dataSource, AbstractRoutingDataSource.class) != null
+                || (lazy == null ? dataSource : lazy.getTargetDataSource()) instanceof DelegatingDataSource;
+        HoldInTransactions.listenTo(manager);
     }
 
     @Override
     public <R extends @Nullable Object> R call(Work<R> work) throws Exception {
+        var lease = isLazy ? null : ConnectionLease.ofThread();
         try {
-            var propagation = PendingUntilCommit.isJoinable()
-                    ? TransactionDefinition.PROPAGATION_REQUIRED
-                    : TransactionDefinition.PROPAGATION_REQUIRES_NEW;
-            return runAndCommit(work, manager.getTransaction(new DefaultTransactionDefinition(propagation)));
+            var status = lease == null ? begin() : lease.take(this::begin);
+            try {
+                return runAndCommit(work, status);
+            } finally {
+                if (lease != null) lease.giveBack();
+            }
         } catch (Exception e) {
+            // Spring's text omits the cause, and a parked message shows only the text.
+            if (e instanceof CannotCreateTransactionException failed && !noConnection(e))
+                throw new CannotCreateTransactionException(e.getMessage() + ": " + failed.getMostSpecificCause(), e);
             throw DatabaseOutage.asUnavailable(e, SpringTransactions::noConnection);
         }
     }
 
-    /**
-     * Returns false: a rollback to a savepoint does not undo changes that JPA or a synchronization keeps for the
-     * commit.
-     */
+    /** Spring would also join a committed transaction, in {@code afterCommit} or {@code afterCompletion}. */
+    private TransactionStatus begin() {
+        var current = SpringTransaction.ofThread();
+        boolean mayJoin =
+                current == null ? TransactionSynchronizationManager.isSynchronizationActive() : !current.isCommitting();
+        return manager.getTransaction(new DefaultTransactionDefinition(
+                mayJoin ? TransactionDefinition.PROPAGATION_REQUIRED : TransactionDefinition.PROPAGATION_REQUIRES_NEW));
+    }
+
+    /** Returns false: JPA or a synchronization may keep changes for the commit. */
     @Override
     public boolean goBackToSavepoints() {
         return false;
@@ -55,45 +81,49 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
         return TransactionSynchronizationManager.isActualTransactionActive();
     }
 
+    /** A connection that is chosen or set up for a tenant binds the transaction in the same way. */
     @Override
     public boolean havePersistenceContext() {
-        return flushing.needed();
+        return mayDependOnTenant || SpringTransaction.needsFlush(manager);
+    }
+
+    @Override
+    public int poolSize() {
+        boolean connectsUnseen = !isLazy && SpringTransaction.HAS_JPA && PersistenceContext.connectsLate(manager);
+        return connectsUnseen ? 0 : ConnectionLimiter.sizeOf(dataSource);
     }
 
     @Override
     public @Nullable UsedKeys usedKeys() {
-        return PendingUntilCommit.keysOfThread();
+        var current = SpringTransaction.writing();
+        return current != null ? current.get().usedKeys() : null;
     }
 
-    /** Recognizes Spring's exceptions, because a JPA provider may not wrap an SQLException. */
+    /** Without an SQLException the cause is in the application, such as a missing tenant, and waiting does not help. */
     private static boolean noConnection(Throwable cause) {
-        return cause instanceof CannotCreateTransactionException || cause instanceof CannotGetJdbcConnectionException;
+        return (cause instanceof CannotCreateTransactionException || cause instanceof CannotGetJdbcConnectionException)
+                && ((NestedRuntimeException) cause).contains(SQLException.class);
     }
 
     private <R extends @Nullable Object> R runAndCommit(Work<R> work, TransactionStatus status) throws Exception {
+        var begun = new BegunBySpring(status);
         R result;
-        BegunBySpring begun = null;
         try {
-            begun = new BegunBySpring(status);
             result = work.run(begun);
-            if (status.isNewTransaction()) PendingUntilCommit.leaveLast();
         } catch (Exception | Error e) {
-            if (begun != null) {
-                begun.ended = true;
-                StandbyConnection.discardAfter(e, begun.connection);
-            }
+            begun.thread.end();
             rollBackBecauseOf(e, status);
             throw e;
         }
-        var held = PendingUntilCommit.registered();
+        var current = SpringTransaction.ofThread();
         try {
             manager.commit(status);
+            return result;
         } catch (RuntimeException e) {
-            throw held != null && held.isCommitting() ? DatabaseOutage.asUnconfirmed(e) : e;
+            throw current != null && current.isCommitting() ? DatabaseOutage.asUnconfirmed(e) : e;
         } finally {
-            begun.ended = true;
+            begun.thread.end();
         }
-        return result;
     }
 
     /** Rolls back. Its own failure is secondary: after a lost connection the rollback fails too. */
@@ -109,29 +139,29 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
 
         private final TransactionStatus status;
         private final Supplier<Connection> connection;
-        private final Thread thread = Thread.currentThread();
-        private volatile boolean ended; // read by threads that kept a reference
+        private final WorkThread thread = new WorkThread();
 
         BegunBySpring(TransactionStatus status) {
             this.status = status;
-            this.connection = connections.of(status);
+            this.connection = TransactionConnection.of(status, dataSource);
         }
 
         @Override
         public Connection get() {
-            if (ended || Thread.currentThread() != thread)
-                throw new IllegalStateException("the transaction has ended, or belongs to another thread");
+            thread.requireUnderWay();
             return connection.get();
         }
 
+        /** With two databases, the innermost transaction may belong to the other one. */
         @Override
         public @Nullable PendingBatch heldMessages(Function<Supplier<Connection>, PendingBatch> begin) {
-            return PendingUntilCommit.forWork(status, () -> begin.apply(connection));
+            var current = SpringTransaction.writing();
+            return current != null && current.isJoinedBy(status) ? current.messages(dataSource, begin) : null;
         }
 
         @Override
         public void beforeCommit(Runnable action) {
-            flushing.of(status);
+            if (SpringTransaction.needsFlush(manager)) status.flush();
             action.run();
         }
     }

@@ -31,15 +31,9 @@ class SpringTransactionsConfiguration {
 
     @Bean
     @ConditionalOnBean({DataSource.class, PlatformTransactionManager.class})
-    TransactionConnection tidingsTransactionConnection(DatabaseSelection database) {
-        return TransactionConnection.of(new LateBean<DataSource>(database::dataSource));
-    }
-
-    @Bean
-    @ConditionalOnBean({DataSource.class, PlatformTransactionManager.class})
     @ConditionalOnMissingBean
-    Transactions tidingsTransactions(DatabaseSelection database, TransactionConnection connection) {
-        return new SpringTransactions(database.transactionManager(), connection);
+    Transactions tidingsTransactions(DatabaseSelection database) {
+        return new SpringTransactions(database.transactionManager(), database.dataSource());
     }
 
     /** Runs late, so that the application's beans find the pool itself behind a lazy data source. */

@@ -13,13 +13,21 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAttribute;
 
 /**
  * A validated {@link Subscribe} method. It looks up its bean only when a message arrives, because the bean may need the
@@ -44,12 +52,16 @@ final class SubscribeMethod implements MessageHandler<Object> {
     private final Method method;
     private final List<Argument> arguments;
     private final Class<?> type;
+    private final boolean hasOwnTransactional;
 
     private SubscribeMethod(BeanFactory beans, String beanName, Class<?> beanClass, Method method) {
         this.beans = beans;
         this.beanName = beanName;
         this.beanClass = beanClass;
         this.method = method;
+        var annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+        this.hasOwnTransactional = annotations.isPresent(Transactional.class)
+                || annotations.isPresent("jakarta.transaction.Transactional");
         requireCallable();
         requireInTransaction();
         this.arguments = Arrays.stream(method.getParameterTypes())
@@ -136,8 +148,33 @@ final class SubscribeMethod implements MessageHandler<Object> {
                     + " virtual threads anyway");
     }
 
+    /** Returns the handler with its {@code @Transactional}. Spring itself applies that of another transaction manager. */
+    MessageHandler<Object> handler() {
+        var attribute = transactionAttribute();
+        var database = beans.getBeanProvider(DatabaseSelection.class).getIfAvailable();
+        if (attribute == null || database == null || !beans.containsBean("tidingsTransactions")) return this;
+        var qualifier = attribute.getQualifier();
+        var manager = qualifier == null || qualifier.isEmpty()
+                ? beans.getBeanProvider(TransactionManager.class).getIfUnique()
+                : BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, TransactionManager.class, qualifier);
+        return manager == null || manager.equals(database.transactionManager())
+                ? new DeclaredTransaction(this, attribute)
+                : this;
+    }
+
+    boolean hasOwnTransactional() {
+        return hasOwnTransactional;
+    }
+
+    private @Nullable TransactionAttribute transactionAttribute() {
+        var source = new AnnotationTransactionAttributeSource(false);
+        if (beans instanceof ConfigurableBeanFactory factory)
+            source.setEmbeddedValueResolver(new EmbeddedValueResolver(factory));
+        return source.getTransactionAttribute(method, beanClass);
+    }
+
     private void requireInTransaction() {
-        var attribute = new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, beanClass);
+        var attribute = transactionAttribute();
         if (attribute != null && LEAVING_THE_TRANSACTION.contains(attribute.getPropagationBehavior()))
             throw invalid("is @Transactional with a propagation that leaves the message's transaction. Remove it, or"
                     + " use REQUIRED");

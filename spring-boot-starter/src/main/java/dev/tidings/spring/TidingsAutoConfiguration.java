@@ -1,7 +1,5 @@
 package dev.tidings.spring;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.Correlation;
 import dev.tidings.Publisher;
 import dev.tidings.Recurring;
@@ -168,29 +166,28 @@ public final class TidingsAutoConfiguration {
     }
 
     @Bean
-    static HoldInTransactions tidingsHoldInTransactions(
-            ObjectProvider<Tidings> instances,
-            ObjectProvider<Store> stores,
-            ObjectProvider<TransactionConnection> connections) {
-        var tidings = new LateBean<Tidings>(instances::getObject);
-        var store = new LateBean<Store>(stores::getIfAvailable);
-        var own = new LateBean<TransactionConnection>(() -> connections.getIfAvailable(TransactionConnection::none));
-        return new HoldInTransactions(transaction -> {
-            var connection = own.get().of(transaction);
-            // Refuse a transaction of another database now, not at its commit.
-            if (store.orNull() != null) requireNonNull(connection.get());
-            return tidings.get().hold(connection);
-        });
+    static HoldInTransactions tidingsHoldInTransactions() {
+        return new HoldInTransactions();
     }
 
     @Bean
     @ConditionalOnMissingBean(Publisher.class)
     Transaction tidingsPublisher(
-            ObjectProvider<Tidings> tidings, ObjectProvider<Store> store, ObjectProvider<RequestCorrelation> requests) {
+            ObjectProvider<Tidings> instances,
+            ObjectProvider<Store> stores,
+            ObjectProvider<DatabaseSelection> databases,
+            ObjectProvider<RequestCorrelation> requests) {
+        var tidings = new LateBean<Tidings>(instances::getObject);
         var direct = new LateBean<Publisher>(
-                () -> store.getIfAvailable() == null ? tidings.getObject().publisher() : null);
+                () -> stores.getIfAvailable() == null ? tidings.get().publisher() : null);
+        var database = new LateBean<DataSource>(() -> databases.getIfAvailable() == null
+                ? null
+                : databases.getObject().dataSource());
         var request = new LateBean<RequestCorrelation>(requests::getIfAvailable);
-        return new TransactionalPublisher(direct::orNull, () -> ofRequest(request));
+        return new TransactionalPublisher(
+                transaction -> transaction.messages(database.orNull(), tidings.get()::hold),
+                direct::orNull,
+                () -> ofRequest(request));
     }
 
     /** Asks for {@link Tidings} at the first call, so that sagas and projections can use the event store. */

@@ -1,73 +1,114 @@
 package dev.tidings.spring;
 
-import dev.tidings.ConfigurationException;
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.publish.TrackedConnection;
+import java.lang.reflect.Method;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
-import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
 
-/** The connection of a Spring transaction, if the transaction belongs to the database of Tidings. */
-@FunctionalInterface
-interface TransactionConnection {
+/** The connection that Spring hands out in a writing transaction. The owner hears what the application does with it. */
+final class TransactionConnection extends TrackedConnection implements ConnectionProxy {
 
-    /**
-     * Returns the transaction's connection, which JPA and JdbcClient use too. Never takes another one from the pool,
-     * because nobody would return it.
-     *
-     * @param transaction the innermost transaction of this thread
-     * @return a supplier that throws an {@link IllegalStateException} if the transaction belongs to another database
-     */
-    Supplier<Connection> of(TransactionExecution transaction);
+    /** Protected, and Spring has no other way to put a wrapper into a transaction. */
+    private static final Method SET_CONNECTION =
+            requireNonNull(ReflectionUtils.findMethod(ConnectionHolder.class, "setConnection", Connection.class));
 
-    /** Returns an instance for an application without a database. */
-    static TransactionConnection none() {
-        return transaction -> () -> {
-            throw new ConfigurationException("There is no DataSource, so no transaction can store messages.");
-        };
+    static {
+        ReflectionUtils.makeAccessible(SET_CONNECTION);
     }
 
-    /** @param dataSource called when a transaction first publishes */
-    static TransactionConnection of(Supplier<DataSource> dataSource) {
-        return transaction -> {
-            var own = ownedBy(transaction, dataSource.get());
-            return () -> {
-                if (own == null)
-                    throw new IllegalStateException(
-                            "The transaction of this thread belongs to another DataSource than the tables of Tidings."
-                                    + " Publish in a transaction of the DataSource of Tidings.");
-                return own.getConnection();
-            };
-        };
+    private final ConnectionHolder holder;
+    private final ConnectionHandle handle;
+    private final OwnedTransaction owner;
+    private volatile @Nullable Connection target; // another thread may abort it
+
+    private TransactionConnection(ConnectionHolder holder, OwnedTransaction owner) {
+        this.holder = holder;
+        this.handle = requireNonNull(holder.getConnectionHandle());
+        this.owner = owner;
     }
 
-    /**
-     * Returns the connection of the transaction itself, or null if it belongs to another database. The connection bound
-     * to the thread proves nothing: it may belong to an outer transaction or to none.
-     */
-    private static @Nullable ConnectionHolder ownedBy(TransactionExecution transaction, DataSource dataSource) {
+    /** Returns null if the transaction has no connection. */
+    static @Nullable TransactionConnection track(TransactionStatus transaction, OwnedTransaction owner) {
         var holder = holderOf(transaction);
-        return holder != null && holder.equals(TransactionSynchronizationManager.getResource(dataSource))
-                ? holder
-                : null;
+        if (holder == null) return null;
+        var tracked = new TransactionConnection(holder, owner);
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, tracked);
+        return tracked;
     }
 
-    /** Returns whether one transaction has joined the other, so that they share a connection. */
-    static boolean isShared(TransactionExecution one, TransactionExecution other) {
-        var holder = holderOf(one);
-        return holder != null && holder.equals(holderOf(other));
+    /** A data source may recognize its own connection when Spring returns it. */
+    void untrack() {
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, target());
     }
 
-    private static @Nullable ConnectionHolder holderOf(TransactionExecution transaction) {
+    /**
+     * Returns the connection of the thread's innermost transaction, and never takes another one. The connection bound to
+     * the thread proves nothing: it may belong to an outer transaction or to none.
+     */
+    static Supplier<Connection> of(TransactionStatus transaction, DataSource database) {
+        var holder = holderOf(transaction);
+        if (holder != null && holder.equals(TransactionSynchronizationManager.getResource(database)))
+            return holder::getConnection;
+        return () -> {
+            throw new IllegalStateException(
+                    "The transaction of this thread belongs to another DataSource than the tables of Tidings."
+                            + " Publish in a transaction of the DataSource of Tidings.");
+        };
+    }
+
+    private static @Nullable ConnectionHolder holderOf(TransactionStatus transaction) {
         return transaction instanceof DefaultTransactionStatus status
                         && status.hasTransaction()
                         && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
                         && jdbc.hasConnectionHolder()
                 ? jdbc.getConnectionHolder()
                 : null;
+    }
+
+    boolean isOf(TransactionStatus transaction) {
+        return holder.equals(holderOf(transaction));
+    }
+
+    @Override
+    protected Connection target() {
+        if (target == null) target = handle.getConnection();
+        return target;
+    }
+
+    @Override
+    public Connection getTargetConnection() {
+        return target();
+    }
+
+    @Override
+    protected OwnedTransaction owner() {
+        return owner;
+    }
+
+    /** A library that does not know Spring may commit early. */
+    @Override
+    public void commit() throws SQLException {
+        owner.store(owner.framework()::writeChanges);
+        super.commit();
+    }
+
+    @Override
+    public void rollback() throws SQLException {
+        owner.rolledBack();
+        super.rollback();
     }
 }

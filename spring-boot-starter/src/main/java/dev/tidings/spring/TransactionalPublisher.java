@@ -2,6 +2,7 @@ package dev.tidings.spring;
 
 import dev.tidings.Correlation;
 import dev.tidings.Message;
+import dev.tidings.MessageHandler;
 import dev.tidings.PublishOptions;
 import dev.tidings.Publisher;
 import dev.tidings.ScheduledMessage;
@@ -11,8 +12,12 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -22,98 +27,124 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
 
-    private static final String NO_TRANSACTION =
-            ": this thread has no transaction that can write, so the message cannot be stored. ";
-
+    private final Function<SpringTransaction, Transaction> messages;
     private final Supplier<@Nullable Publisher> direct;
     private final Supplier<@Nullable Correlation> correlationOfRequest;
+
+    /** @param within null if the handler has no transaction of Spring */
+    private record Handling(
+            Transaction tx,
+            Correlation correlation,
+            @Nullable SpringTransaction within) {}
 
     /**
      * @param direct called only when a message is published, because {@code Tidings} may depend on beans that need this
      *     publisher. Returns null if there is an outbox
      */
-    TransactionalPublisher(Supplier<@Nullable Publisher> direct, Supplier<@Nullable Correlation> correlationOfRequest) {
+    TransactionalPublisher(
+            Function<SpringTransaction, Transaction> messages,
+            Supplier<@Nullable Publisher> direct,
+            Supplier<@Nullable Correlation> correlationOfRequest) {
+        this.messages = messages;
         this.direct = direct;
         this.correlationOfRequest = correlationOfRequest;
     }
 
+    /** Binds a handler's transaction to the thread while it runs. Works without a database too. */
+    static <T> MessageHandler<T> bindingAround(MessageHandler<T> handler) {
+        return (message, tx) -> {
+            TransactionSynchronizationManager.unbindResourceIfPossible(Handling.class); // an inner wrapper wins
+            TransactionSynchronizationManager.bindResource(
+                    Handling.class, new Handling(tx, message.correlation(), SpringTransaction.ofThread()));
+            try {
+                handler.on(message, tx);
+            } finally {
+                TransactionSynchronizationManager.unbindResourceIfPossible(Handling.class);
+            }
+            for (var resource :
+                    TransactionSynchronizationManager.getResourceMap().values())
+                if (resource instanceof ResourceHolderSupport holder && holder.isRollbackOnly())
+                    throw new UnexpectedRollbackException(
+                            "the handler returned, but a call within it marked the transaction rollback-only");
+        };
+    }
+
     @Override
     public @Nullable Correlation correlation() {
-        var current = CurrentTransaction.ofThread();
-        return current != null ? current.correlation() : correlationOfRequest.get();
+        if (TransactionSynchronizationManager.getResource(Handling.class) instanceof Handling handling)
+            return handling.correlation();
+        var current = SpringTransaction.ofThread();
+        var cause = current != null ? current.get().correlation() : null;
+        return cause != null ? cause : correlationOfRequest.get();
     }
 
     @Override
     public <T extends Record> Message<T> publish(T event, PublishOptions options) {
-        var handlers = transactionOfHandler();
-        if (handlers != null) return handlers.publish(event, options);
-        return outsideHandlers(event).publish(event, correlated(options));
+        return publisherOf(event).publish(event, correlated(options));
     }
 
     @Override
     public <T extends Record> List<Message<T>> publishAll(List<T> events, PublishOptions options) {
-        var handlers = transactionOfHandler();
-        if (handlers != null) return handlers.publishAll(events, options);
-        return outsideHandlers(events).publishAll(events, correlated(options));
+        return publisherOf(events).publishAll(events, correlated(options));
     }
 
     @Override
     public <T extends Record> ScheduledMessage<T> schedule(Instant due, T event, PublishOptions options) {
-        var handlers = transactionOfHandler();
-        if (handlers != null) return handlers.schedule(due, event, options);
-        return transactionOfSpring("schedule " + nameOf(event)).schedule(due, event, correlated(options));
+        return transactionFor("schedule " + nameOf(event)).schedule(due, event, correlated(options));
     }
 
     @Override
     public <T extends Record> ScheduledMessage<T> schedule(Duration delay, T event, PublishOptions options) {
-        var handlers = transactionOfHandler();
-        if (handlers != null) return handlers.schedule(delay, event, options);
-        return transactionOfSpring("schedule " + nameOf(event)).schedule(delay, event, correlated(options));
+        return transactionFor("schedule " + nameOf(event)).schedule(delay, event, correlated(options));
     }
 
     @Override
     public boolean cancel(String id) {
-        var handlers = transactionOfHandler();
-        return (handlers == null ? transactionOfSpring("cancel " + id) : handlers).cancel(id);
+        return transactionFor("cancel " + id).cancel(id);
     }
 
     @Override
     public Connection connection() {
-        var handlers = transactionOfHandler();
-        return (handlers == null ? transactionOfSpring("connection") : handlers).connection();
+        return transactionFor("connection").connection();
     }
 
     @Override
     public @Nullable UsedKeys usedKeys() {
-        return PendingUntilCommit.ofThread() instanceof UsedKeys.Holder held ? held.usedKeys() : null;
+        var current = SpringTransaction.writing();
+        return current != null ? current.get().usedKeys() : null;
     }
 
-    /** Returns null outside a handler, and in another transaction than the handler's. */
-    private static @Nullable Transaction transactionOfHandler() {
-        var current = CurrentTransaction.ofThread();
-        return current == null ? null : current.unlessSuspended();
+    /** An inner transaction comes before the handler's, because it may commit alone. */
+    private @Nullable Transaction ofThread() {
+        if (TransactionSynchronizationManager.getResource(Handling.class) instanceof Handling handling
+                && Objects.equals(handling.within(), SpringTransaction.ofThread())) return handling.tx();
+        var current = SpringTransaction.writing();
+        if (current == null) return null;
+        var transaction = messages.apply(current);
+        if (direct.get() == null) transaction.connection(); // refuses another DataSource now, not at the commit
+        return transaction;
     }
 
-    private static Transaction transactionOfSpring(String call) {
-        var held = PendingUntilCommit.ofThread();
-        if (held == null) throw new IllegalStateException(call + NO_TRANSACTION + remedy() + ".");
-        return held;
+    private Transaction transactionFor(String call) {
+        var transaction = ofThread();
+        if (transaction != null) return transaction;
+        throw noTransaction(call, ".");
     }
 
-    private Publisher outsideHandlers(Object published) {
-        var held = PendingUntilCommit.ofThread();
-        if (held != null) return held;
+    private Publisher publisherOf(Object published) {
+        var transaction = ofThread();
+        if (transaction != null) return transaction;
         var publisher = direct.get();
-        if (publisher == null)
-            throw new IllegalStateException("publish " + nameOf(published) + NO_TRANSACTION + remedy()
-                    + ", or call Tidings.publisher() to publish without a transaction.");
-        return publisher;
+        if (publisher != null) return publisher;
+        throw noTransaction(
+                "publish " + nameOf(published), ", or call Tidings.publisher() to publish without a transaction.");
     }
 
-    private static String remedy() {
-        return TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                ? "Make the method @Transactional without readOnly"
-                : "Make the method @Transactional";
+    private static IllegalStateException noTransaction(String call, String end) {
+        return new IllegalStateException(call
+                + ": this thread has no transaction that can write, so the message cannot be stored."
+                + " Make the method @Transactional"
+                + (TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? " without readOnly" : "") + end);
     }
 
     /** Returns only types, because data does not belong in an exception. */

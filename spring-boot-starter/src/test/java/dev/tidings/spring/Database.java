@@ -169,6 +169,10 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
         return outside().sql(sql).query(Integer.class).single();
     }
 
+    List<String> texts(String sql) {
+        return outside().sql(sql).query((row, number) -> row.getString(1)).list();
+    }
+
     String text(String sql) {
         return outside().sql(sql).query(String.class).single();
     }

@@ -1,5 +1,7 @@
 package dev.tidings.spring;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
@@ -66,6 +68,19 @@ final class Harbour implements AfterEachCallback {
 
     List<Message<LogWritten>> logs() {
         return logs;
+    }
+
+    /** Returns the entries once no committed message is on its way any more. */
+    List<String> entriesAfterAll(Database database) {
+        await().until(() -> database.count(
+                        "select (select count(*) from tidings.outbox) + (select count(*) from tidings.scheduled)")
+                == 0);
+        awaitEmpty("outside.queue");
+        return entries();
+    }
+
+    void awaitEmpty(String queue) {
+        await().until(() -> broker.waiting(queue) + broker.unsettled(queue) == 0);
     }
 
     List<String> entries() {

@@ -3,10 +3,12 @@ package dev.tidings.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
-import dev.tidings.spi.Transactions;
+import dev.tidings.json.CloudEventsJson;
 import dev.tidings.testkit.contract.transactions.TransactionsContract;
 import dev.tidings.testkit.contract.transactions.TransactionsFixture;
+import dev.tidings.testkit.memory.InMemoryBroker;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -67,22 +69,27 @@ class JdbcTransactionsContractTest implements TransactionsContract {
                 .isSameAs(cause);
 
         assertThat(cause.getSuppressed()).hasSize(1);
-        assertThatThrownBy(Objects.requireNonNull(kept.get())::get).hasMessageContaining("the transaction has ended");
+        assertThatThrownBy(Objects.requireNonNull(kept.get())::get).hasMessageContaining("transaction has ended");
     }
 
     @Test
     void a_connection_whose_server_refuses_to_write_leaves_the_pool() throws Exception {
         try (var one = database.pool(1)) {
             var jdbc = JdbcClient.create(one);
-            var transactions =
-                    new SpringTransactions(new JdbcTransactionManager(one), TransactionConnection.of(() -> one));
-            Transactions.Work<Integer> moor =
-                    begun -> jdbc.sql("insert into berth values ('Ada')").update();
+            var transactions = new SpringTransactions(new JdbcTransactionManager(one), one);
+            var tidings = Tidings.builder()
+                    .source("urn:test:berths")
+                    .broker(InMemoryBroker.create().connect())
+                    .format(CloudEventsJson.format())
+                    .transactions(transactions)
+                    .build();
+            Tidings.Computation<Integer> moor =
+                    tx -> jdbc.sql("insert into berth values ('Ada')").update();
             jdbc.sql("set default_transaction_read_only to on").update(); // as on a standby
 
-            assertThatThrownBy(() -> transactions.call(moor)).isInstanceOf(UnavailableException.class);
+            assertThatThrownBy(() -> tidings.callInTransaction(moor)).isInstanceOf(UnavailableException.class);
 
-            assertThat(transactions.call(moor)).isOne();
+            assertThat(tidings.callInTransaction(moor)).isOne();
         }
     }
 

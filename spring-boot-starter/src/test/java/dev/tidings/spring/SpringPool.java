@@ -21,17 +21,13 @@ final class SpringPool implements TransactionsFixture, AutoCloseable {
         this.pool = database.pool(8);
         this.lazy = new LazyConnectionDataSourceProxy(pool);
         this.manager = manager.apply(lazy);
-        new HoldInTransactions(transaction -> {
-                    throw new IllegalStateException("no bean publishes here");
-                })
-                .postProcessBeforeInitialization(this.manager, "manager");
         new FlywayMigration().migrate(pool, PostgresStore.DEFAULT_SCHEMA);
         database.run("delete from tidings.outbox");
     }
 
     @Override
     public Transactions transactions() {
-        return new SpringTransactions(manager, TransactionConnection.of(() -> lazy));
+        return new SpringTransactions(manager, lazy);
     }
 
     @Override

@@ -57,7 +57,7 @@ class TransactionalPublisherTest {
 
     @Test
     void a_call_without_a_transaction_names_types_not_data() {
-        var bean = new TransactionalPublisher(() -> null, () -> null);
+        var bean = new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null);
 
         assertThatThrownBy(() -> bean.publishAll(List.of(ENTRY)))
                 .hasMessageContaining("LogWritten")
@@ -69,9 +69,13 @@ class TransactionalPublisherTest {
 
     @Test
     void without_a_data_source_the_error_says_so() {
-        var connection = TransactionConnection.none().of(new SimpleTransactionStatus());
+        var transaction =
+                new SpringTransaction(new JdbcTransactionManager(database.another()), new SimpleTransactionStatus());
 
-        assertThatThrownBy(connection::get)
+        assertThatThrownBy(() -> new TransactionTemplate(new JdbcTransactionManager(database.another()))
+                        .execute(status -> transaction
+                                .messages(null, connection -> transaction.get())
+                                .connection()))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("no DataSource");
     }
@@ -80,12 +84,13 @@ class TransactionalPublisherTest {
     @Test
     void a_handler_that_swallows_a_rollback_fails_itself() {
         var template = new TransactionTemplate(new JdbcTransactionManager(database.another()));
-        var handler = CurrentTransaction.<ShipSighted>bindingAround(
+        var handler = TransactionalPublisher.<ShipSighted>bindingAround(
                 (message, tx) -> template.executeWithoutResult(TransactionStatus::setRollbackOnly));
         var message = harbour.publish(ShipSighted.called("Argo"));
 
         template.executeWithoutResult(status -> {
-            assertThatThrownBy(() -> handler.on(message, new TransactionalPublisher(() -> null, () -> null)))
+            assertThatThrownBy(() -> handler.on(
+                            message, new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null)))
                     .isInstanceOf(UnexpectedRollbackException.class);
             status.setRollbackOnly();
         });

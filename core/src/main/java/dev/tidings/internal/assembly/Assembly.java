@@ -107,7 +107,9 @@ public final class Assembly {
         this.messaging = Messaging.of(source, broker, format, types, tracing, interception, environment);
         var relay = store == null ? null : newRelay(store);
         this.strategy = relay == null ? messaging.confirmed() : relay.publishStrategy();
-        this.unitOfWork = messaging.unitOfWork(ports.chosenTransactions(), strategy);
+        this.unitOfWork = store == null
+                ? messaging.unitOfWork(ports.chosenTransactions(), strategy)
+                : messaging.unitOfWork(ports.chosenTransactions(), strategy, store);
         this.requests = messaging.requests(broker, format, ports.chosenTransactions(), environment);
         this.watch = new HandlerWatch(environment);
         var retention = new RetentionKeeper(store, settings.retention(), environment);

@@ -27,8 +27,8 @@ import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
 import dev.tidings.internal.consumer.pipeline.HandlerRunner;
 import dev.tidings.internal.consumer.pipeline.Handlers;
-import dev.tidings.internal.consumer.pipeline.PoolLine;
 import dev.tidings.internal.monitoring.Listeners;
+import dev.tidings.internal.transaction.ConnectionLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class ConsumerFactory {
     private final Consumers.Parts parts;
     private final IdempotentReceiver.@Nullable Memory memory;
     private final IsolationGate isolation;
-    private final PoolLine.Lines lines;
+    private final ConnectionLimiter limiter;
     private final List<ReturnReader> returnReaders = new ArrayList<>();
 
     /** @param memory null without an inbox: messages are handled at least once */
@@ -48,7 +48,8 @@ final class ConsumerFactory {
         this.parts = parts;
         this.memory = memory;
         this.isolation = new IsolationGate(parts.environment());
-        this.lines = PoolLine.Lines.of(parts.environment());
+        int reserved = parts.inbox() == null ? 1 : 2; // a store keeps one connection to listen
+        this.limiter = new ConnectionLimiter(parts.unitOfWork().poolSize(), reserved, parts.environment());
     }
 
     QueueConsumer consumerOf(QueueSubscription subscription) {
@@ -76,7 +77,7 @@ final class ConsumerFactory {
         // pipeline
         var handlers = Handlers.of(queue, subscription.handlings(), parts.answers(), parts.format())
                 .and(subscription.patternHandlings(), parts.format());
-        var calls = callsOf(queue, subscription.timeout()).waitingIn(lines);
+        var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing());
         var report = new AttemptReport(queue, parts.listeners(), environment);
         var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);

@@ -30,7 +30,7 @@ public final class EventEngine {
 
     private static final Duration GRACE = Duration.ofSeconds(1);
 
-    private final EventStore events;
+    private final EventJournal events;
     private final UnitOfWork work;
     private final Environment environment;
     private final List<ProjectionRunner> runners = new ArrayList<>();
@@ -60,7 +60,7 @@ public final class EventEngine {
                 this::define,
                 () -> application.transactions().isActive() || !areDefined(),
                 () -> runners.forEach(ProjectionRunner::expectEvents)));
-        this.work = parts.work();
+        this.work = parts.work().bookkeeping();
         this.environment = parts.environment();
         var names = new HashSet<String>();
         for (var projection : projections) {

@@ -15,6 +15,7 @@ import dev.tidings.eventstore.StreamConflictException;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.OwnedTransaction;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.spi.DatabaseOutage;
@@ -146,7 +147,13 @@ final class EventJournal implements EventStore {
             StreamId stream,
             ExpectedVersion expected,
             List<? extends Record> events) {
-        return store(tx, new Append(id, stream, expected, UsedKeys.in(tx, () -> codec.write(events, tx))));
+        var result = store(tx, new Append(id, stream, expected, contents(tx, events)));
+        OwnedTransaction.appendedIn(tx);
+        return result;
+    }
+
+    private List<EventLog.EventContent> contents(Transaction tx, List<? extends Record> events) {
+        return UsedKeys.in(tx, () -> codec.write(events, tx));
     }
 
     private Appended store(Transaction tx, Append append) {
@@ -199,14 +206,19 @@ final class EventJournal implements EventStore {
                     "appendAll takes up to " + MOST_STREAMS + " different streams, not " + inOrder.size() + ".");
         DatabaseOutage.ask(() -> {
             var connection = tx.connection();
-            var before = connection.setSavepoint();
+            var before = connection.setSavepoint(OwnedTransaction.OWN_SAVEPOINT);
             try {
-                for (var each : inOrder) append(tx, each.stream(), each.expected(), each.events());
+                for (var each : inOrder) {
+                    requireCount(each.stream(), each.events());
+                    var append = new Append(null, each.stream(), each.expected(), contents(tx, each.events()));
+                    version(store(tx, append), each.stream(), each.expected());
+                }
             } catch (RuntimeException | Error e) {
                 connection.rollback(before);
                 throw e;
             }
             connection.releaseSavepoint(before);
+            OwnedTransaction.appendedIn(tx);
             return null;
         });
     }

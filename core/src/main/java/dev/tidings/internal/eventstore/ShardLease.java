@@ -52,7 +52,7 @@ final class ShardLease {
         this.length = length;
         this.lengthForSilence = length;
         this.log = parts.progress();
-        this.unitOfWork = parts.work();
+        this.unitOfWork = parts.work().bookkeeping();
         this.environment = parts.environment();
     }
 

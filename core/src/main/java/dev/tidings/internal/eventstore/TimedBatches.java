@@ -1,6 +1,7 @@
 package dev.tidings.internal.eventstore;
 
 import dev.tidings.MessageInterceptor.Preparation;
+import dev.tidings.UnavailableException;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.consumer.pipeline.HandlerCall;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
@@ -120,7 +121,10 @@ final class TimedBatches {
                             ? inTransaction(call, trace, prepared, work)
                             : intercepted(call, trace, only, work));
         } catch (NotBegunException e) {
-            throw e.failure();
+            // The context of the event may keep its transaction from beginning, as a missing tenant does.
+            if (only == null || e.failure() instanceof UnavailableException || isStopping.getAsBoolean())
+                throw e.failure();
+            throw new FailedException(e.failure(), only, false);
         } catch (Throwable e) {
             if (!trace.hasEvents || isStopping.getAsBoolean()) throw e;
             if (e instanceof HandlerTimeoutException late)
@@ -153,9 +157,10 @@ final class TimedBatches {
     private <R> R inTransaction(HandlerCall call, Trace trace, @Nullable Preparation prepared, Work<R> work)
             throws Exception {
         latest = call;
+        boolean callsNoHandler = takesOneEvent() && prepared == null;
         return new UsedKeys()
                 .during(() -> lease.inTransaction(
-                        call.unitOfWork(),
+                        callsNoHandler ? call.unitOfWork().bookkeeping() : call.unitOfWork(),
                         (transaction, permit) -> new Batch(call, transaction, trace, prepared).run(work, permit)));
     }
 
@@ -226,6 +231,7 @@ final class TimedBatches {
             for (var event : events) {
                 if (handled > 0 && (isOver() || !handlers.handles(event))) break;
                 if (handled > 0 && !takesAll && !canFollow(events.getFirst(), event)) break;
+                if (handled > 0 && !transaction.prepareNext()) break;
                 call.continueWith(new Handling(event));
                 trace.event = event;
                 handlers.apply(transaction, event, prepared);

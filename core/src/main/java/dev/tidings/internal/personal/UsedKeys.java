@@ -138,12 +138,6 @@ public final class UsedKeys {
         return running == null ? new UsedKeys() : running;
     }
 
-    /** Takes over the keys that the same transaction has used before these existed. */
-    public void continueFrom(UsedKeys earlier) {
-        byPerson.putAll(earlier.byPerson);
-        earlier.decrypted.forEach(this::decrypted);
-    }
-
     public boolean isEmpty() {
         return byPerson.isEmpty();
     }

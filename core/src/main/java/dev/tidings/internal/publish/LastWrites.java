@@ -15,6 +15,12 @@ public interface LastWrites {
     /** Sets whether the store may hold writes back. */
     void setHolding(boolean isHolding);
 
+    /** Returns null unless the store has begun this transaction. */
+    static @Nullable LastWrites of(Connection transaction) {
+        var inner = transaction instanceof WorkConnection work ? work.target() : transaction;
+        return inner instanceof LastWrites last ? last : null;
+    }
+
     /**
      * Runs a write that the store may hold back. A held write reports success. If it fails later, the transaction
      * cannot commit; if the inbox knows its message, the failure is a {@link DuplicateException}.
@@ -23,8 +29,8 @@ public interface LastWrites {
      */
     static <R extends @Nullable Object> R held(Connection transaction, DatabaseOutage.Query<R> write)
             throws SQLException {
-        var inner = transaction instanceof WorkConnection work ? work.inner() : transaction;
-        if (!(inner instanceof LastWrites last)) return write.run();
+        var last = of(transaction);
+        if (last == null) return write.run();
         last.setHolding(true);
         try {
             return write.run();

@@ -9,6 +9,7 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
+import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
 import java.util.function.Supplier;
@@ -70,11 +71,17 @@ public final class Messaging {
 
     /** Returns the unit of work for handlers and the application's own transactions. */
     public UnitOfWork unitOfWork(Transactions transactions, PublishStrategy strategy) {
-        return new TransactionalUnitOfWork(transactions, factory, strategy);
+        return new UnitOfWork(transactions, transactions, factory, strategy, null);
+    }
+
+    /** Returns the same for an application with a store, which takes over the bookkeeping from a framework. */
+    public UnitOfWork unitOfWork(Transactions transactions, PublishStrategy strategy, Store store) {
+        boolean isPlain = transactions.goBackToSavepoints() && !transactions.havePersistenceContext();
+        return new UnitOfWork(transactions, isPlain ? transactions : store.transactions(), factory, strategy, null);
     }
 
     /** Returns a batch for a transaction that the application commits. */
     public PendingBatch hold(PublishStrategy strategy, Supplier<Connection> connection) {
-        return new TransactionBatch(factory, strategy, connection);
+        return OwnedTransaction.of(connection, false, factory, strategy);
     }
 }

@@ -11,22 +11,21 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Transaction} that the work gets. It is valid on the thread of the work, until the work returns. */
 final class OpenTransaction implements Transaction {
 
     private final PendingBatch held;
-    private final Supplier<Connection> taken;
+    private final OwnedTransaction owner;
     private final WorkThread work = new WorkThread();
     private final @Nullable Correlation correlation;
     private @Nullable WorkConnection connection;
 
     /** @param correlation passed on to the messages; null starts a new chain with each */
-    OpenTransaction(PendingBatch held, Supplier<Connection> taken, @Nullable Correlation correlation) {
+    OpenTransaction(PendingBatch held, OwnedTransaction owner, @Nullable Correlation correlation) {
         this.held = held;
-        this.taken = taken;
+        this.owner = owner;
         this.correlation = correlation;
     }
 
@@ -34,7 +33,7 @@ final class OpenTransaction implements Transaction {
     <R extends @Nullable Object> R run(UnitOfWork.Work<R> toDo) throws Exception {
         try {
             R result = toDo.run(this);
-            if (connection != null) connection.requireCommittable();
+            owner.requireCommittable();
             return result;
         } finally {
             work.end();
@@ -44,7 +43,7 @@ final class OpenTransaction implements Transaction {
     @Override
     public Connection connection() {
         work.requireUnderWay();
-        if (connection == null) connection = new WorkConnection(taken.get(), work);
+        if (connection == null) connection = new WorkConnection(owner, work);
         return connection;
     }
 

@@ -4,13 +4,77 @@ import dev.tidings.Correlation;
 import dev.tidings.Transaction;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.context.Interception;
+import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.transaction.ConnectionLease;
+import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
 import java.sql.Connection;
-import java.util.function.UnaryOperator;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs work in a {@link Transaction} together with the messages that it publishes. Thread-safe. */
-public interface UnitOfWork {
+public final class UnitOfWork implements UsedKeys.Holder {
+
+    private final Transactions transactions;
+    private final Transactions ofBookkeeping;
+    private final MessageFactory factory;
+    private final PublishStrategy strategy;
+    private final @Nullable ConnectionLease lease;
+
+    UnitOfWork(
+            Transactions transactions,
+            Transactions ofBookkeeping,
+            MessageFactory factory,
+            PublishStrategy strategy,
+            @Nullable ConnectionLease lease) {
+        this.transactions = transactions;
+        this.ofBookkeeping = ofBookkeeping;
+        this.factory = factory;
+        this.strategy = strategy;
+        this.lease = lease;
+    }
+
+    /** Work in a transaction. */
+    public interface Work<R extends @Nullable Object> {
+        R run(Transaction tx) throws Exception;
+    }
+
+    /** Work that consists of several parts. */
+    public interface BatchWork<R extends @Nullable Object> {
+        R run(Batch batch) throws Exception;
+    }
+
+    /** Returns the unit of work for one call of a handler. */
+    public UnitOfWork under(ConnectionLease ofHandler) {
+        return new UnitOfWork(transactions, ofBookkeeping, factory, strategy, ofHandler);
+    }
+
+    /** Returns the unit of work for transactions that run no handler. They need no persistence context and no tenant. */
+    public UnitOfWork bookkeeping() {
+        return new UnitOfWork(ofBookkeeping, ofBookkeeping, factory, strategy, lease);
+    }
+
+    /** Returns whether a framework chooses how these transactions begin. */
+    public boolean isOfFramework() {
+        return !transactions.equals(ofBookkeeping);
+    }
+
+    public int poolSize() {
+        return transactions.poolSize();
+    }
+
+    /** Returns the interceptors that the messages pass, and that surround the handlers. */
+    public Interception interception() {
+        return factory.interception();
+    }
+
+    @Override
+    public @Nullable UsedKeys usedKeys() {
+        return transactions instanceof UsedKeys.Holder holder ? holder.usedKeys() : null;
+    }
 
     /**
      * Runs the work, publishes its messages, and commits. If the work throws, nothing is published or committed.
@@ -18,43 +82,95 @@ public interface UnitOfWork {
      * @param correlation passed on to the messages; null starts a new chain
      * @throws Exception any exception of the work; {@link UnavailableException} if broker or database did not answer
      */
-    <R extends @Nullable Object> R call(@Nullable Correlation correlation, Work<R> work) throws Exception;
-
-    /** Work in a transaction. */
-    interface Work<R extends @Nullable Object> {
-        R run(Transaction tx) throws Exception;
+    public <R extends @Nullable Object> R call(@Nullable Correlation correlation, Work<R> work) throws Exception {
+        return callAll(batch -> batch.run(correlation, work));
     }
 
-    /**
-     * Runs work that does several things in one transaction, each with a correlation of its own.
-     *
-     * @throws Exception as {@link #call}
-     */
-    <R extends @Nullable Object> R callAll(BatchWork<R> work) throws Exception;
+    /** Runs work as {@link #call} does. Each of its parts has a correlation of its own. */
+    public <R extends @Nullable Object> R callAll(BatchWork<R> work) throws Exception {
+        var own = new AtomicReference<@Nullable PendingBatch>();
+        Transactions.Work<R> whole = begun -> {
+            var shared = begun.heldMessages(this::ownerOf);
+            var owner = shared instanceof OwnedTransaction known ? known : ownerOf(begun);
+            var batch = new Batch(owner, shared == null ? owner : shared);
+            if (lease != null) owner.runUnder(lease);
+            try {
+                R value = lease == null ? work.run(batch) : lease.inTime(begun, shared != null, () -> work.run(batch));
+                if (shared != null) {
+                    if (lease != null) owner.handlerReturned();
+                    return value;
+                }
+                if (!owner.isEmpty()) begun.beforeCommit(owner::release);
+                else if (owner.hasWritten()) owner.requireNoFailedStatement();
+                own.set(owner);
+                return value;
+            } catch (Exception e) {
+                if (DatabaseOutage.isReadOnly(e)) discard(begun, e);
+                throw e;
+            }
+        };
+        R result = lease == null ? transactions.call(whole) : lease.transact(transactions, whole);
+        var committed = own.get();
+        if (committed != null) committed.committed();
+        return result;
+    }
 
-    /** Returns a unit of work whose transactions go through a wrapper. */
-    UnitOfWork through(UnaryOperator<Transactions> wrapper);
+    private OwnedTransaction ownerOf(Supplier<Connection> connection) {
+        return OwnedTransaction.of(connection, !transactions.havePersistenceContext(), factory, strategy);
+    }
 
-    /** Returns the interceptors that the messages pass, and that surround the handlers. */
-    Interception interception();
-
-    /** Work that consists of several parts. */
-    interface BatchWork<R extends @Nullable Object> {
-        R run(Batch batch) throws Exception;
+    /** A pool would keep a connection whose server refuses to write. */
+    private static void discard(Supplier<Connection> transaction, Exception failure) {
+        try {
+            if (!transaction.get().isReadOnly()) transaction.get().abort(Runnable::run);
+        } catch (SQLException | RuntimeException e) {
+            failure.addSuppressed(e);
+        }
     }
 
     /** A transaction of several parts. */
-    interface Batch {
+    public static final class Batch {
 
-        Connection connection();
+        private final OwnedTransaction owner;
+        private final PendingBatch messages; // the owner, unless a framework has wrapped it
 
-        /**
-         * Runs one part. Its messages are published with those of the other parts, in the order of the parts. If it
-         * throws, its messages are dropped, and the caller must undo its changes in the database.
-         */
-        <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception;
+        private Batch(OwnedTransaction owner, PendingBatch messages) {
+            this.owner = owner;
+            this.messages = messages;
+        }
+
+        public Connection connection() {
+            return owner.connection();
+        }
 
         /** Drops the messages of further parts while this is set. */
-        void setMuted(boolean isMuted);
+        public void setMuted(boolean isMuted) {
+            messages.setMuted(isMuted);
+        }
+
+        /** Lets the next part see what it would see alone. Returns false if it needs another transaction for that. */
+        public boolean prepareNext() {
+            return owner.prepareNext();
+        }
+
+        /** Runs one part. If it throws, its messages are dropped, and the caller must undo its changes in the database. */
+        public <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception {
+            return run(correlation, tx -> {
+                R result = work.run(tx);
+                owner.framework().writeChanges();
+                return result;
+            });
+        }
+
+        private <R extends @Nullable Object> R run(@Nullable Correlation correlation, Work<R> work) throws Exception {
+            int before = messages.size();
+            if (correlation != null) owner.correlate(correlation);
+            try {
+                return UsedKeys.in(messages, () -> new OpenTransaction(messages, owner, correlation).run(work));
+            } catch (Exception | Error e) {
+                messages.removeAfter(before);
+                throw e;
+            }
+        }
     }
 }

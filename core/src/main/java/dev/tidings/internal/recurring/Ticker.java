@@ -120,7 +120,7 @@ final class Ticker implements BackgroundTask.Pass {
                 .id(Ticks.id(parts.source(), name, to.last()))
                 .time(to.last());
         try {
-            return parts.unitOfWork().call(null, tx -> {
+            return parts.unitOfWork().bookkeeping().call(null, tx -> {
                 if (!positions.replace(tx.connection(), parts.source(), name, from, to)) return false;
                 if (data != null) tx.publish(data, options);
                 return true;

@@ -38,7 +38,7 @@ final class OutboxLooks {
         this.sagas = sagas;
         this.store = parts.store();
         this.clock = clock;
-        this.unitOfWork = parts.unitOfWork();
+        this.unitOfWork = parts.unitOfWork().bookkeeping();
         this.source = parts.source();
     }
 

@@ -155,7 +155,7 @@ final class SagaTimers {
     private boolean wakeIfFree(UUID id) throws Exception {
         var interception = unitOfWork.interception();
         if (!interception.surroundsHandlers()) return wakeIfFree(id, Interception.NOTHING);
-        var due = unitOfWork.<@Nullable Message<?>>callAll(batch -> {
+        var due = unitOfWork.bookkeeping().<@Nullable Message<?>>callAll(batch -> {
             var locked = store.lockIfFree(batch.connection(), id);
             return locked == null ? null : contexts.due(locked.saga(), clock.now(), batch.connection());
         });

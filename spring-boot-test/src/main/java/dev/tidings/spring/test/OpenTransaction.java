@@ -1,7 +1,8 @@
 package dev.tidings.spring.test;
 
-import dev.tidings.spring.TidingsAutoConfiguration;
+import dev.tidings.internal.publish.OwnedTransaction;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -26,8 +27,9 @@ final class OpenTransaction {
         if (!TransactionSynchronizationManager.isActualTransactionActive() || isRollbackOnly()) return List.of();
         // The starter holds the messages in memory until this call. Callbacks of the application must not run.
         for (var callback : TransactionSynchronizationManager.getSynchronizations())
-            if (callback.getClass().getPackageName().equals(TidingsAutoConfiguration.class.getPackageName()))
-                callback.beforeCommit(false);
+            if (callback instanceof OwnedTransaction.Framework framework
+                    && ((Supplier<?>) callback).get() instanceof OwnedTransaction owner)
+                owner.store(framework::writeChanges);
         return tables == null ? List.of() : tables.inOutboxOfTransaction();
     }
 

@@ -53,7 +53,8 @@ public final class OwnParts {
     boolean doesDatabaseAnswer() {
         try {
             return calls.run(
-                    "the check of the database", call -> call.unitOfWork().callAll(all -> works(all.connection())));
+                    "the check of the database",
+                    call -> call.unitOfWork().bookkeeping().callAll(all -> works(all.connection())));
         } catch (Exception e) {
             log.debug("the check of the database failed: {}", LogText.of(e));
             return inbox == null && !(e instanceof HandlerTimeoutException) && !FailureClassifier.isOwnOutage(e);

@@ -44,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class IdempotentReceiver {
 
     private static final String TOO_OLD = "too-old-to-deduplicate";
+
     private static final Admission HANDLE = new Admission.Handle();
     private static final Admission DUPLICATE = new Admission.Duplicate();
     private static final Admission SKIP = new Admission.Skip();
@@ -133,7 +134,11 @@ public final class IdempotentReceiver {
     /** Returns whether a copy of a stored message has taken effect. */
     private boolean isHandled(Claimed claim, Message<?> message, Memory memory) throws InterruptedException {
         if (claim.message().key() != null) return claim.handled();
-        var sought = Inbox.Sought.of(InboxKey.of(queue, message)); // it was unreadable when it was stored
+        return isInInbox(message, memory); // it was unreadable when it was stored
+    }
+
+    private boolean isInInbox(Message<?> message, Memory memory) throws InterruptedException {
+        var sought = Inbox.Sought.of(InboxKey.of(queue, message));
         return fromStore(() -> memory.looks().look(sought)) == DeduplicationResult.SEEN;
     }
 
@@ -167,15 +172,20 @@ public final class IdempotentReceiver {
     /**
      * Notes in the handler's transaction that a message took effect.
      *
+     * @return false if the caller must {@link #settle} the message after the commit. Above READ COMMITTED, the
+     *     transaction may not see the messages that wait behind it
      * @throws HandledMeanwhileException if another copy took effect since {@link #admit}; this transaction must roll
      *     back. The store may also report this later, by a {@link LastWrites.DuplicateException}
      */
-    public void remember(Transaction tx, InboundMessage inbound, Message<?> message)
+    public boolean remember(Transaction tx, InboundMessage inbound, Message<?> message)
             throws SQLException, HandledMeanwhileException {
         if (memory != null && !rememberAll(tx.connection(), List.of(message))) throw new HandledMeanwhileException();
         var claim = inbound.claim();
-        if (claim != null && !requireNonNull(unhandled).returns().settle(tx.connection(), claim))
-            throw new HandledMeanwhileException();
+        if (claim == null) return true;
+        if (unitOfWork.isOfFramework()
+                && tx.connection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED) return false;
+        if (requireNonNull(unhandled).returns().settle(tx.connection(), claim)) return true;
+        throw new HandledMeanwhileException();
     }
 
     /** Returns the messages that have not taken effect and wait for no other, each once. Without a memory, all. */
@@ -209,15 +219,32 @@ public final class IdempotentReceiver {
         if (memory != null) memory.keeper().handled(InboxKey.of(queue, message));
     }
 
-    /** Removes a duplicate from the store, so that messages behind it come next. */
-    public Admission skipDuplicate(InboundMessage inbound, Message<?> message) throws Exception {
-        var claim = inbound.claim();
-        boolean ours = claim == null
-                || unitOfWork.call(
-                        null, tx -> requireNonNull(unhandled).returns().settle(tx.connection(), claim));
-        if (ours) log.info("duplicate skipped, {}; the message has taken effect", message);
-        else log.info("message skipped, {}; another instance has it, or a person has resolved it", message);
+    /**
+     * Skips a message whose transaction has given way to another. A stored message stays unless the inbox has its key: a
+     * claim that the transaction did not find proves no effect.
+     */
+    public void skipIfHandled(InboundMessage inbound, Message<?> message) throws Exception {
+        if (inbound.claim() == null || (memory != null && isInInbox(message, memory))) skipDuplicate(inbound, message);
+        else logTakenOver(message);
+    }
+
+    private static void logTakenOver(Message<?> message) {
+        log.info("message skipped, {}; another instance has it, or a person has resolved it", message);
+    }
+
+    private Admission skipDuplicate(InboundMessage inbound, Message<?> message) throws Exception {
+        if (settle(inbound)) log.info("duplicate skipped, {}; the message has taken effect", message);
+        else logTakenOver(message);
         return DUPLICATE;
+    }
+
+    /** Removes a message that took effect from the store, so that those behind it come next. False without its claim. */
+    public boolean settle(InboundMessage inbound) throws Exception {
+        var claim = inbound.claim();
+        return claim == null
+                || unitOfWork
+                        .bookkeeping()
+                        .call(null, tx -> requireNonNull(unhandled).returns().settle(tx.connection(), claim));
     }
 
     /** A call to the store. */

@@ -13,6 +13,7 @@ import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
@@ -120,6 +121,12 @@ public final class BatchRunner {
             var rest = inOrderOfLocks(receiver.unseen(plain(messages), Item::message));
             while (rest.size() > 1 && mayBegin.getAsBoolean()) {
                 int failed = new Run(rest).commitTo(done);
+                if (failed == NONE && joint == null) { // the transaction may have left messages out
+                    rest = rest.stream()
+                            .filter(item -> !done.contains(item.inbound()) && isHere(item.inbound()))
+                            .toList();
+                    continue;
+                }
                 if (failed == NONE || !mayBegin.getAsBoolean()) break;
                 var before = plain(inbound(rest.subList(0, failed)));
                 if (before.size() > 1 && new Run(before).commitTo(done) != NONE) break;
@@ -167,6 +174,10 @@ public final class BatchRunner {
         return plain;
     }
 
+    private TransactionSettings settingsOf(Item item) {
+        return handlers.of(item.message()).settings();
+    }
+
     /** One transaction. */
     private final class Run {
         private final List<Item> items;
@@ -182,11 +193,11 @@ public final class BatchRunner {
             long began = report.begin();
             List<Item> handled;
             try {
-                handled = calls.run(items.getFirst().message(), this::transact);
+                handled = calls.run(items.getFirst().message(), settingsOf(items.getFirst()), this::transact);
             } catch (InterruptedException | HandlerTimeoutException e) {
                 throw e;
             } catch (Exception e) {
-                if (failed == NONE || isOutage.test(e)) throw e;
+                if (failed == NONE || e instanceof NotBegunException || isOutage.test(e)) throw e;
                 log.info(
                         "handler failed in a batch, {}; retry alone: {}",
                         items.get(failed).message(),
@@ -207,22 +218,24 @@ public final class BatchRunner {
         }
 
         private List<Item> handleAll(UnitOfWork.Batch batch, HandlerCall call) throws Exception {
-            var connection = batch.connection();
+
             var prepared = joint == null
                     ? null
-                    : joint.prepare(messages(items), connection, line -> logLines.add(LogContext.kept(line)));
+                    : joint.prepare(messages(items), batch.connection(), line -> logLines.add(LogContext.kept(line)));
             var handled = new ArrayList<Item>();
             for (int i = 0; i < items.size(); i++) {
                 var item = items.get(i);
                 var own = prepared == null ? null : prepared.get(i);
                 if (prepared != null && own == null) continue;
+                if (!settingsOf(item).equals(settingsOf(items.getFirst()))) continue;
+                if (joint == null && !handled.isEmpty() && !batch.prepareNext()) break;
                 call.continueWith(item.message());
                 failed = i;
                 new UsedKeys().during(() -> own == null ? handle(item, null, batch) : inOwnSpan(item, own, batch));
                 failed = NONE;
                 handled.add(item);
             }
-            if (!receiver.rememberAll(connection, messages(handled))) throw new HandledMeanwhileException();
+            if (!receiver.rememberAll(batch.connection(), messages(handled))) throw new HandledMeanwhileException();
             return handled;
         }
     }

@@ -5,6 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.ConnectionLease;
+import dev.tidings.internal.transaction.ConnectionLimiter;
+import dev.tidings.internal.transaction.Deadline;
+import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -31,7 +35,7 @@ public final class HandlerCalls {
     private final @Nullable Duration timeout;
     private final @Nullable Duration stuckAfter;
     private final Environment environment;
-    private final PoolLine.Lines lines;
+    private final ConnectionLimiter limiter;
     private final AtomicInteger overdue = new AtomicInteger();
 
     /** @param timeout null for none */
@@ -46,27 +50,27 @@ public final class HandlerCalls {
         this.watch = watch;
         this.timeout = timeout;
         this.stuckAfter = timeout;
-        this.lines = PoolLine.Lines.of(environment);
+        this.limiter = new ConnectionLimiter(0, 0, environment);
         this.environment = environment;
     }
 
-    private HandlerCalls(HandlerCalls calls, @Nullable Duration stuckAfter, PoolLine.Lines lines) {
+    private HandlerCalls(HandlerCalls calls, @Nullable Duration stuckAfter, ConnectionLimiter limiter) {
         this.queue = calls.queue;
         this.unitOfWork = calls.unitOfWork;
         this.watch = calls.watch;
         this.timeout = calls.timeout;
         this.stuckAfter = stuckAfter;
-        this.lines = lines;
+        this.limiter = limiter;
         this.environment = calls.environment;
     }
 
     /** Returns calls whose handlers count as stuck after the usual time. For a timeout that nobody has chosen. */
     public HandlerCalls reportingBeforeTimeout() {
-        return new HandlerCalls(this, null, lines);
+        return new HandlerCalls(this, null, limiter);
     }
 
-    /** Returns calls that wait for their connections in lines which they share with others. */
-    public HandlerCalls waitingIn(PoolLine.Lines shared) {
+    /** Returns calls that share a pool with others. */
+    public HandlerCalls limitedBy(ConnectionLimiter shared) {
         return new HandlerCalls(this, stuckAfter, shared);
     }
 
@@ -85,17 +89,31 @@ public final class HandlerCalls {
      * @throws HandlerTimeoutException if the work took too long; its open transaction never commits
      */
     public <R> R run(Object subject, Work<R> work) throws Exception {
-        if (timeout != null) return new TimedRun<>(subject, work, new HandlerClock(timeout, environment)).result();
+        return run(subject, TransactionSettings.DEFAULT, work);
+    }
+
+    /** Runs work with the settings of its handler. The shorter of two timeouts applies. */
+    <R> R run(Object subject, TransactionSettings settings, Work<R> work) throws Exception {
+        var declared = settings.timeout();
+        var time = declared != null && (timeout == null || declared.compareTo(timeout) < 0) ? declared : timeout;
+        if (time != null) return new TimedRun<>(subject, settings, work, time).result();
         try (var watched = watch.begin(queue, subject, null)) {
-            return runHere(work, new HandlerCall(unitOfWork, watched, null, lines));
+            return runHere(work, callOf(settings, watched, null));
         }
     }
 
+    private HandlerCall callOf(
+            TransactionSettings settings, HandlerWatch.Watched watched, @Nullable Deadline deadline) {
+        var lease = new ConnectionLease(limiter, deadline, settings.isolation(), watched::hasConnection);
+        return new HandlerCall(unitOfWork.under(lease), watched, deadline, lease);
+    }
+
     private static <R> R runHere(Work<R> work, HandlerCall call) throws Exception {
-        try {
+        var lease = call.lease();
+        try (lease) {
             return work.run(call);
         } catch (Exception e) {
-            throw call.couldWork() ? e : NotBegunException.of(e);
+            throw lease.isCutOff() ? NotBegunException.of(e) : e;
         }
     }
 
@@ -104,26 +122,30 @@ public final class HandlerCalls {
 
         private final Object subject;
         private final Work<R> work;
-        private final HandlerClock clock;
+        private final TransactionSettings settings;
+        private final Duration time;
+        private final Deadline deadline;
         private final CountDownLatch ended = new CountDownLatch(1);
         private final AtomicInteger parties = new AtomicInteger(2);
-        private volatile HandlerWatch.@Nullable Watched watched;
+        private volatile @Nullable HandlerCall call;
         private volatile @Nullable R value;
         private volatile @Nullable Throwable failure;
         private boolean wasInterrupted; // for the caller only
 
-        TimedRun(Object subject, Work<R> work, HandlerClock clock) {
+        TimedRun(Object subject, TransactionSettings settings, Work<R> work, Duration time) {
             this.subject = subject;
             this.work = work;
-            this.clock = clock;
+            this.settings = settings;
+            this.time = time;
+            this.deadline = new Deadline(time, environment);
         }
 
         R result() throws Exception {
             var thread = environment.start(queue + "-timed", this::work);
             try {
-                while (!hasEnded(thread, clock.left())) {
-                    var expiry = clock.expire(thread);
-                    if (expiry == null) continue;
+                while (!hasEnded(thread, deadline.left())) {
+                    var expiry = new HandlerTimeoutException(time);
+                    if (!deadline.expire(false, () -> abort(thread, expiry))) continue;
                     if (!hasEnded(thread, GRACE)) leaveBehind(thread);
                     throw expiry;
                 }
@@ -139,8 +161,8 @@ public final class HandlerCalls {
         @SuppressWarnings("CatchingUnchecked") // the caller throws it
         private void work() {
             try (var mine = watch.begin(queue, subject, stuckAfter)) {
-                watched = mine;
-                value = runHere(work, new HandlerCall(unitOfWork, mine, clock, lines));
+                call = callOf(settings, mine, deadline);
+                value = runHere(work, call);
             } catch (Throwable e) {
                 failure = e;
             } finally {
@@ -149,9 +171,15 @@ public final class HandlerCalls {
             }
         }
 
+        private void abort(Thread thread, HandlerTimeoutException expiry) {
+            HandlerWatch.atPlaceOf(thread, expiry);
+            requireNonNull(call).lease().abort();
+            thread.interrupt();
+        }
+
         private void leaveBehind(Thread thread) {
-            clock.giveConnectionBack();
-            requireNonNull(watched).abandon();
+            requireNonNull(call).lease().revoke();
+            requireNonNull(call).watched().abandon();
             overdue.incrementAndGet();
             leave();
             while (overdue.get() > MOST_LEFT_BEHIND && !wasInterrupted && !hasEnded(thread, GRACE)) {}

@@ -18,6 +18,7 @@ import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
 import dev.tidings.spi.store.Failure;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs the handler of a message in a transaction, unless the message took effect before. Thread-safe. */
 public final class HandlerRunner {
@@ -57,6 +58,7 @@ public final class HandlerRunner {
                 var caller = Thread.currentThread();
                 yield calls.run(
                         message,
+                        handlers.of(message).settings(),
                         call -> Thread.currentThread().equals(caller)
                                 ? trace(attempt, message, content, call)
                                 : LogContext.around(message, () -> trace(attempt, message, content, call)));
@@ -92,18 +94,20 @@ public final class HandlerRunner {
         var intent = (MessageHandler<T>) bound.intent();
         var handler = (MessageHandler<T>) bound.handler()
                 .by(attempt.permit(), attempt.message().incoming().properties());
+        var isSettled = new AtomicBoolean();
         try {
             if (intent != null) call(intent, bound, attempt, content, call);
             MessageHandler<T> once = (current, tx) -> {
                 handler.on(current, tx);
-                receiver.remember(tx, attempt.message(), message);
+                isSettled.set(receiver.remember(tx, attempt.message(), message));
             };
             call(once, bound, attempt, content, call);
         } catch (HandledMeanwhileException | LastWrites.DuplicateException e) {
-            receiver.skipDuplicate(attempt.message(), message);
+            receiver.skipIfHandled(attempt.message(), message);
             return DUPLICATE;
         }
         receiver.committed(message);
+        if (!isSettled.get()) receiver.settle(attempt.message());
         return HANDLED;
     }
 
@@ -123,7 +127,7 @@ public final class HandlerRunner {
     private static <T> Message<T> inContext(Message<T> message, Handling.Bound bound, Attempt attempt, HandlerCall call)
             throws Exception {
         var kept = bound.context();
-        if (kept != null) return kept.restored(message, call.unitOfWork());
+        if (kept != null) return kept.restored(message, call.unitOfWork().bookkeeping());
         var properties = attempt.message().incoming().properties();
         return call.interception().propagation().received(message, properties);
     }

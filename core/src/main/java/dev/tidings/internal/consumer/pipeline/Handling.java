@@ -6,6 +6,7 @@ import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
+import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
@@ -34,17 +35,19 @@ public final class Handling {
     record Bound(
             @Nullable MessageHandler<?> intent,
             Guarded handler,
-            @Nullable KeptContext context) {
+            @Nullable KeptContext context,
+            TransactionSettings settings) {
 
         Bound(@Nullable MessageHandler<?> intent, Guarded handler) {
-            this(intent, handler, null);
+            this(intent, handler, null, TransactionSettings.DEFAULT);
         }
 
         Bound around(UnaryOperator<MessageHandler<?>> wrapping) {
             return new Bound(
                     intent == null ? null : wrapping.apply(intent),
                     (permit, properties) -> wrapping.apply(handler.by(permit, properties)),
-                    context);
+                    context,
+                    settings);
         }
     }
 
@@ -75,8 +78,12 @@ public final class Handling {
 
     public static Handling by(MessageHandler<?> handler) {
         var context = handler instanceof KeptContext kept ? kept : null;
+        var settings = handler instanceof TransactionSettings.Declared declared
+                ? declared.transactionSettings()
+                : TransactionSettings.DEFAULT;
         return new Handling(
-                (answers, format, allowed) -> new Bound(null, (permit, properties) -> permit.around(handler), context),
+                (answers, format, allowed) ->
+                        new Bound(null, (permit, properties) -> permit.around(handler), context, settings),
                 UnaryOperator.identity(),
                 null,
                 false);

@@ -1,8 +1,9 @@
-package dev.tidings.spi;
-
-import static java.util.Objects.requireNonNull;
+package dev.tidings.internal.transaction;
 
 import dev.tidings.UnavailableException;
+import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.spi.Transactions;
+import dev.tidings.spi.WorkThread;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -14,17 +15,24 @@ import org.slf4j.LoggerFactory;
  * Transactions with one connection each, taken at first use. They run at read committed, even if the pool has a
  * stricter default.
  */
-final class JdbcTransactions implements Transactions {
+public final class JdbcTransactions implements Transactions {
 
     private static final Logger log = LoggerFactory.getLogger(Transactions.class);
 
     private static final int NOT_ASKED = -1;
 
-    private final DataSource dataSource;
+    private final DataSource pool;
+    private final DatabaseOutage.Query<Connection> connect;
     private volatile int level = NOT_ASKED; // of the pool's connections; asked once, to save round trips
 
-    JdbcTransactions(DataSource dataSource) {
-        this.dataSource = requireNonNull(dataSource, "dataSource");
+    public JdbcTransactions(DataSource pool, DatabaseOutage.Query<Connection> connect) {
+        this.pool = pool;
+        this.connect = connect;
+    }
+
+    @Override
+    public int poolSize() {
+        return ConnectionLimiter.sizeOf(pool);
     }
 
     @Override
@@ -77,7 +85,7 @@ final class JdbcTransactions implements Transactions {
 
         private Connection open() {
             try {
-                return begunOrClosed(dataSource.getConnection());
+                return begunOrClosed(connect.run());
             } catch (SQLException e) {
                 throw new UnavailableException("no database connection: " + e.getMessage(), e);
             }
