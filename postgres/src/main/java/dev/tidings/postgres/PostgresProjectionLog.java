@@ -60,6 +60,9 @@ final class PostgresProjectionLog implements ProjectionLog {
     private static final String ADVANCE =
             "update {schema}.event_projection set position = ? where name = ? and shard = ?";
 
+    private static final String LOWEST =
+            "select coalesce(min(position), 0) from {schema}.event_projection where name = ?";
+
     private static final String PARK = """
         insert into {schema}.event_parked (projection, shard, stream_type, stream_id, version, why, is_wanted, awaited)
         values (?, ?, ?, ?, ?, ?, ?, ?)
@@ -297,6 +300,13 @@ final class PostgresProjectionLog implements ProjectionLog {
             setStream(statement, shard, stream);
             statement.executeUpdate();
         }
+    }
+
+    @Override
+    public long lowestPosition(String projection) {
+        return database.ask(
+                connection -> Long.parseLong(StoreInspection.strings(connection, schema.in(LOWEST), projection)
+                        .getFirst()));
     }
 
     @Override

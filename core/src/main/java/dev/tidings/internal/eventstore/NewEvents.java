@@ -38,6 +38,7 @@ final class NewEvents {
     private final Blame blame = new Blame();
     private final EventAttempts attempts;
     private final DeathCount deaths;
+    private final ErasureBarrier erasures;
     private volatile Duration untilNextLook = SHORTEST_LOOK;
     private long position;
     private long savedAt;
@@ -52,6 +53,7 @@ final class NewEvents {
         this.environment = parts.environment();
         this.attempts = new EventAttempts(lease.name(), retry, environment);
         this.deaths = new DeathCount(parts.progress());
+        this.erasures = new ErasureBarrier(parts.events(), parts.progress());
     }
 
     /**
@@ -100,7 +102,9 @@ final class NewEvents {
             if (Blame.ofRead(e).isPresent()) suspectNext();
             throw e;
         }
-        return page.events().isEmpty() ? goneTo(page.upTo()) : apply(page, began);
+        if (page.events().isEmpty()) return goneTo(page.upTo());
+        var free = erasures.cut(page, mine.shard(), types);
+        return free == null ? erasures.pause() : apply(free, began);
     }
 
     /** Stores the position now and then, even without events, so that people see that the projection is up to date. */
@@ -131,6 +135,7 @@ final class NewEvents {
             suspects = 0; // all suspects are passed
             return goneTo(peeked.upTo());
         }
+        if (erasures.cut(peeked, mine.shard(), types) == null) return erasures.pause();
         var event = peeked.events().getFirst();
         if (parked.contains(event.stream())) return apply(new Page(List.of(), peeked.upTo()), began);
         var lastFailure = attempts.givenUp(event);

@@ -25,6 +25,9 @@ final class ParkedStreams {
     /** A stream stays parked after so many retries without a result, for example because the process ended. */
     static final int MOST_RETRIES = 3;
 
+    private static final String LATE_ERASURE =
+            "If this person has registered again, rebuild the projection: a retry deletes the new data too. ";
+
     private final ProjectionLog log;
     private final Shard shard;
     private final Map<StreamId, Parked> parked = new HashMap<>();
@@ -68,6 +71,7 @@ final class ParkedStreams {
         var text = awaited == null
                 ? HiddenTexts.without(failure, failure.toString())
                 : String.valueOf(failure.getMessage());
+        if (stream.type().equals("tidings-person")) text = LATE_ERASURE + text;
         var reason = text.length() > LONGEST_REASON ? text.substring(0, LONGEST_REASON) : text;
         var left = new ParkedStream(stream, version, reason, false);
         log.park(transaction, shard, left, awaited);

@@ -90,6 +90,14 @@ public interface ProjectionLog {
     /** Forgets that a stream was parked. The transaction must {@linkplain #hold hold} the shard. */
     void release(Connection transaction, Shard shard, StreamId stream) throws SQLException;
 
+    /**
+     * Returns the lowest stored position of a projection's shards. By default it is {@link Long#MAX_VALUE}, and shards do
+     * not wait for each other at an erasure.
+     */
+    default long lowestPosition(String projection) {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns the parked streams of a shard. */
     List<Parked> parked(Shard shard);
 

@@ -292,6 +292,16 @@ final class MemoryProjections implements ProjectionLog {
     }
 
     @Override
+    public long lowestPosition(String projection) {
+        return guarded(() -> {
+            var entry = entries.get(projection);
+            return entry == null
+                    ? 0L
+                    : entry.shards.stream().mapToLong(row -> row.position).min().orElse(0);
+        });
+    }
+
+    @Override
     public boolean hasApplied(String projection, StreamId stream, long version) {
         return guarded(() -> {
             var entry = entries.get(projection);
