@@ -4,7 +4,15 @@ import dev.tidings.UnavailableException;
 import dev.tidings.UnconfirmedException;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.EventLog;
+import dev.tidings.spi.store.EventLog.Append;
+import dev.tidings.spi.store.EventLog.Appended;
+import dev.tidings.spi.store.EventLog.EventContent;
+import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.spi.store.EventLog.Page;
+import dev.tidings.spi.store.EventLog.StreamState;
+import dev.tidings.spi.store.EventLog.TagQuery;
 import dev.tidings.spi.store.ProjectionLog.Shard;
 import java.sql.Array;
 import java.sql.Connection;
@@ -15,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of {@code event}. */
@@ -107,6 +116,12 @@ final class PostgresEventLog implements EventLog {
                 return row.getBoolean("conflict") ? new Appended.Conflict(version) : new Appended.Stored(version);
             }
         }
+    }
+
+    @Override
+    public void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags) {
+        DatabaseOutage.ask(
+                () -> database.transactPatiently(transaction -> ElementTags.add(transaction, schema, types, tags)));
     }
 
     /** Needs no commit of its own, because only the last statement of an append writes events. */

@@ -1,6 +1,7 @@
 package dev.tidings.internal.eventstore;
 
 import dev.tidings.Transaction;
+import dev.tidings.UnavailableException;
 import dev.tidings.eventstore.Boundary;
 import dev.tidings.eventstore.Decider;
 import dev.tidings.eventstore.ExpectedVersion;
@@ -35,6 +36,7 @@ final class Decisions {
     private final EventCodec codec;
     private final StateSnapshots states;
     private final Appending appending;
+    private volatile boolean areTagsComplete;
 
     Decisions(EventLog log, EventCodec codec, KeyedFormat format, Appending appending) {
         this.log = log;
@@ -92,9 +94,29 @@ final class Decisions {
         return new Known<>(state, version, kept.version());
     }
 
+    /** Gives stored events the tags of their elements: at the start, or else before the first decision by tags. */
+    void completeTags() {
+        if (areTagsComplete) return;
+        var types = codec.typesWithTaggedElements();
+        if (!types.isEmpty()) log.tagElements(types, this::tagsOf);
+        areTagsComplete = true;
+    }
+
+    private List<String> tagsOf(EventRecord stored) {
+        try {
+            return EventTags.of((Record)
+                    codec.read(stored, codec.toRead(List.of(stored), null)).data());
+        } catch (UnavailableException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            return List.of(); // a decision that needs this event reports its fault
+        }
+    }
+
     /** Reading the boundary locks it, so the decision stays valid until the transaction ends. */
     <C, S, E> List<E> decide(
             Transaction tx, Decider<C, S, E> decider, Boundary<? extends E> boundary, StreamId stream, C command) {
+        completeTags();
         var anyOf = boundary.anyOf().stream()
                 .map(all -> all.stream().map(Tag::toString).toList())
                 .toList();

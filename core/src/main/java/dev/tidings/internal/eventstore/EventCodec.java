@@ -12,6 +12,7 @@ import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.EventLog.EventContent;
 import dev.tidings.spi.store.EventLog.EventRecord;
@@ -49,6 +50,13 @@ final class EventCodec {
 
     private record Stored<T>(StreamId stream, long version, long position, Message<T> message)
             implements StoredEvent<T> {}
+
+    List<String> typesWithTaggedElements() {
+        return types.all().stream()
+                .filter(type -> EventTags.hasElements(type.dataClass()))
+                .map(MessageType::name)
+                .toList();
+    }
 
     Interception interception() {
         return interception;

@@ -127,6 +127,11 @@ public final class EventEngine {
         } catch (Exception e) {
             log.warn("definitions of projections are not stored yet: {}", e.toString());
         }
+        try {
+            events.completeTags();
+        } catch (RuntimeException e) {
+            log.warn("tags of stored events are not checked yet; the first decision does it: {}", e.toString());
+        }
         runners.forEach(ProjectionRunner::start);
     }
 

@@ -261,6 +261,10 @@ final class EventJournal implements EventStore {
         return true;
     }
 
+    void completeTags() {
+        decisions.completeTags();
+    }
+
     @Override
     public Projections projections() {
         return parts.store().projections();

@@ -1,5 +1,6 @@
 package dev.tidings.internal.eventstore;
 
+import dev.tidings.AttributeRules;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Personal;
 import dev.tidings.eventstore.Tag;
@@ -8,9 +9,16 @@ import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.text.KeyText;
 import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedCollection;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link Tagged} components of events. */
@@ -18,6 +26,8 @@ final class EventTags {
 
     /** Each tag costs a lock and a row. */
     private static final int MOST = 16;
+
+    private static final int MOST_VALUES = 1_000;
 
     private static final ClassValue<List<Component>> COMPONENTS = new ClassValue<>() {
         @Override
@@ -38,7 +48,7 @@ final class EventTags {
             if (Marks.has(component, Personal.class))
                 throw new ConfigurationException(type.getName() + ": the component " + component.getName()
                         + " has @Personal and @Tagged. Tags stay readable for ever: remove one of the two.");
-            var fault = KeyText.faultOf(component.getGenericType(), false);
+            var fault = KeyText.faultOf(elementOf(component.getGenericType()), false);
             if (fault != null)
                 throw new ConfigurationException(
                         type.getName() + ": the component " + component.getName() + " cannot be a tag: " + fault + ".");
@@ -52,6 +62,29 @@ final class EventTags {
         return List.copyOf(all);
     }
 
+    private static Type elementOf(Type type) {
+        if (type instanceof WildcardType wildcard) return elementOf(wildcard.getUpperBounds()[0]);
+        return isA(Collection.class, type) || isA(Optional.class, type) ? elementOf(argumentOf(type)) : type;
+    }
+
+    private static boolean isCollection(Type type) {
+        return isA(Collection.class, type) || (isA(Optional.class, type) && isCollection(argumentOf(type)));
+    }
+
+    private static boolean isA(Class<?> container, Type type) {
+        return type instanceof ParameterizedType generic && container.isAssignableFrom((Class<?>) generic.getRawType());
+    }
+
+    private static Type argumentOf(Type type) {
+        return ((ParameterizedType) type).getActualTypeArguments()[0];
+    }
+
+    /** Returns whether events of this type have a tag for each element of a collection. */
+    static boolean hasElements(Class<?> type) {
+        return COMPONENTS.get(type).stream()
+                .anyMatch(each -> isCollection(each.accessor().getGenericReturnType()));
+    }
+
     /** @throws ConfigurationException if a type has invalid or too many tags */
     static void require(MessageTypes types) {
         for (var type : types.all()) COMPONENTS.get(type.dataClass());
@@ -60,12 +93,30 @@ final class EventTags {
     static List<String> of(Record event) {
         var components = COMPONENTS.get(event.getClass());
         if (components.isEmpty()) return List.of();
-        var tags = new ArrayList<String>();
+        var tags = new LinkedHashSet<String>();
         for (var component : components) {
             var value = valueOf(component, event);
-            if (value != null) tags.add(Tag.of(component.tag(), value).toString());
+            add(component.tag(), value, tags);
+            // A boundary may name a whole list, as a key of several parts.
+            if (value instanceof SequencedCollection<?> whole && AttributeRules.isSubject(String.valueOf(whole)))
+                tags.add(new Tag(component.tag(), String.valueOf(whole)).toString());
         }
-        return tags;
+        if (tags.size() > MOST_VALUES)
+            throw new IllegalArgumentException(event.getClass().getName() + " has " + tags.size()
+                    + " tagged values. An event has at most " + MOST_VALUES + ".");
+        return List.copyOf(tags);
+    }
+
+    private static void add(String name, @Nullable Object value, Set<String> tags) {
+        switch (value) {
+            case null -> {}
+            case Optional<?> optional -> add(name, optional.orElse(null), tags);
+            case Collection<?> elements -> {
+                for (Object element : elements)
+                    if (!"".equals(element)) add(name, element, tags); // no boundary can name ""
+            }
+            default -> tags.add(Tag.of(name, value).toString());
+        }
     }
 
     private static @Nullable Object valueOf(Component component, Record event) {

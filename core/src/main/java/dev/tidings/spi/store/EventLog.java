@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,15 @@ public interface EventLog {
      * @throws IllegalStateException if the transaction is not READ COMMITTED: it would not see the events of the others
      */
     List<EventRecord> readTagged(Connection transaction, TagQuery query, long after, int limit) throws SQLException;
+
+    /**
+     * Adds the tags of elements to events that have a whole list as one tag, as previews 2 and 3 have stored them. By
+     * default this does nothing.
+     *
+     * @param types names on the wire
+     * @param tags returns all tags of an event, or none if it is unreadable
+     */
+    default void tagElements(Collection<String> types, Function<EventRecord, List<String>> tags) {}
 
     /** Returns the snapshot of a stream, or null if there is none of this shape. */
     @Nullable

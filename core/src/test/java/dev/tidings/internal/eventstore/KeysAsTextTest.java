@@ -12,6 +12,7 @@ import dev.tidings.eventstore.Tag;
 import dev.tidings.eventstore.Tagged;
 import dev.tidings.spi.MessageTypes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -47,14 +48,14 @@ class KeysAsTextTest {
     record BareSubject(@Subject Optional<Bare> id) {}
 
     @EventType("thing.tagged")
-    record SetTag(@Tagged("course") Set<String> courses) {}
+    record MapTag(@Tagged("course") Map<String, String> courses) {}
 
     @Test
     void a_component_without_a_lasting_text_stops_the_start() {
         assertThatThrownBy(() -> MessageTypes.of(BareSubject.class))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll("@Subject id", "Bare has no toString");
-        assertThatThrownBy(() -> EventTags.require(MessageTypes.of(SetTag.class)))
+        assertThatThrownBy(() -> EventTags.require(MessageTypes.of(MapTag.class)))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContainingAll("courses", "order of a Set");
     }
