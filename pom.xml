@@ -94,6 +94,8 @@
     <!-- No test lives long enough for the second compiler to pay, nor has a heap for several collectors. Verifying the
          classes would take a tenth of a test's start. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.compiler>
+    <!-- The simulations of core and testkit are the exception, in the later tiers. -->
+    <tests.simulations.level>1</tests.simulations.level>
     <tests.forks>1</tests.forks>
     <!-- Modules with long tests have a higher one, and start first. -->
     <tests.priority>0</tests.priority>

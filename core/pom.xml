@@ -11,6 +11,10 @@
   <name>Tidings: core</name>
   <description>The patterns and their ports: messages, publishing, subscriptions, the consumer pipeline</description>
 
+  <properties>
+    <tests.jvm>-XX:TieredStopAtLevel=${tests.simulations.level}</tests.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

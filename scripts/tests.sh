@@ -167,7 +167,7 @@ package_and_test() {
 run_tests() {
     local tier=daily excluded='' options=() log=$STATE/test.log left_out='' code=0 totals
     read_test_options "$@"
-    case $tier in faults | release*) log=$STATE/test-$tier.log ;; esac
+    case $tier in faults | release*) log=$STATE/test-$tier.log && options+=(-Dtests.simulations.level=4) ;; esac
     # Only these tests need the archives of the operator's tool.
     tier_is release-tools || options+=(-DskipITs)
     find_maven

@@ -57,7 +57,7 @@
     <!-- The simulation runs virtual threads on a scheduler of its own; those of processes that died are not kept, and a log has a
          lock that two simulations would share. -->
     <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false
-      -Dorg.slf4j.simpleLogger.defaultLogLevel=off</tests.jvm>
+      -Dorg.slf4j.simpleLogger.defaultLogLevel=off -XX:TieredStopAtLevel=${tests.simulations.level}</tests.jvm>
     <tests.priority>1</tests.priority>
   </properties>
 
