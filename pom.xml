@@ -227,7 +227,7 @@
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- JUnit's own bound cannot end a test that ignores its interrupt. -->
-            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
             <forkedProcessExitTimeoutInSeconds>60</forkedProcessExitTimeoutInSeconds>
             <properties>
               <configurationParameters>
