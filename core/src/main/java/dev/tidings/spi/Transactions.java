@@ -55,6 +55,14 @@ public interface Transactions {
     }
 
     /**
+     * Returns whether the thread's context, such as a tenant, may choose or set up the connection; default false. With
+     * interceptors, each message then gets a transaction of its own, which begins inside them.
+     */
+    default boolean dependOnThread() {
+        return false;
+    }
+
+    /**
      * Returns the most connections that the pool opens; default 0, for unknown. Handlers leave some of them free, so that
      * one which needs a second connection gets it.
      */

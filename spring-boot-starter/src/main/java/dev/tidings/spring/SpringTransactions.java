@@ -17,7 +17,6 @@ import org.springframework.core.NestedRuntimeException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -31,15 +30,16 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
     private final PlatformTransactionManager manager;
     private final DataSource dataSource;
     private final boolean isLazy;
-    private final boolean mayDependOnTenant;
+    private final boolean dependOnThread;
 
     SpringTransactions(PlatformTransactionManager manager, DataSource dataSource) {
         var lazy = PoolOfHandlers.unwrap(dataSource, LazyConnectionDataSourceProxy.class);
         this.manager = manager;
         this.dataSource = dataSource;
         this.isLazy = lazy != null;
-        this.mayDependOnTenant = PoolOfHandlers.unwrap(dataSource, AbstractRoutingDataSource.class) != null
-                || (lazy == null ? dataSource : lazy.getTargetDataSource()) instanceof DelegatingDataSource;
+        var pool = lazy != null && lazy.equals(dataSource) ? lazy.getTargetDataSource() : dataSource;
+        this.dependOnThread =
+                !ConnectionLimiter.isPlainPool(pool instanceof PoolOfHandlers own ? own.getTargetDataSource() : pool);
         HoldInTransactions.listenTo(manager);
     }
 
@@ -81,16 +81,26 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
         return TransactionSynchronizationManager.isActualTransactionActive();
     }
 
-    /** A connection that is chosen or set up for a tenant binds the transaction in the same way. */
+    @Override
+    public boolean dependOnThread() {
+        return dependOnThread;
+    }
+
     @Override
     public boolean havePersistenceContext() {
-        return mayDependOnTenant || SpringTransaction.needsFlush(manager);
+        return SpringTransaction.needsFlush(manager);
     }
 
     @Override
     public int poolSize() {
         boolean connectsUnseen = !isLazy && SpringTransaction.HAS_JPA && PersistenceContext.connectsLate(manager);
-        return connectsUnseen ? 0 : ConnectionLimiter.sizeOf(dataSource);
+        return connectsUnseen ? 0 : sizeOf(dataSource);
+    }
+
+    /** Tomcat's pool does not unwrap to itself. */
+    private static int sizeOf(@Nullable DataSource pool) {
+        if (pool instanceof DelegatingDataSource wrapper) return sizeOf(wrapper.getTargetDataSource());
+        return pool == null ? 0 : ConnectionLimiter.sizeOf(pool);
     }
 
     @Override

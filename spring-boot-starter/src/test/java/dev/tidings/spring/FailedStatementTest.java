@@ -67,6 +67,24 @@ class FailedStatementTest {
                         .hasMessageContaining("A statement has failed"));
     }
 
+    @Test
+    void a_savepoint_that_one_statement_has_moved_keeps_the_messages_before_it() {
+        database.under(harbour.application(), 4).run(context -> {
+            context.getBean(Tidings.class).inTransaction(tx -> {
+                try (var statement = tx.connection().createStatement()) {
+                    statement.execute("savepoint a");
+                    tx.publish(new LogWritten("kept"));
+                    statement.execute("release a; savepoint a");
+                    tx.publish(new LogWritten("undone"));
+                    swallowError(tx.connection());
+                    statement.execute("rollback to a");
+                }
+            });
+
+            assertThat(harbour.entriesAfterAll(database)).containsExactly("kept");
+        });
+    }
+
     private List<String> deadLettersOf(Subscription handler) {
         database.under(harbour.application(), 4)
                 .withBean(Subscription.class, () -> handler.retry(Backoff.none()))

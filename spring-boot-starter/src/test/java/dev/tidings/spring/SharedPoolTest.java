@@ -18,11 +18,13 @@ import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,6 +34,8 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -76,6 +80,27 @@ class SharedPoolTest {
                     await().until(() -> database.berths().size() == MESSAGES);
                     assertThat(calls).hasValue(MESSAGES);
                 });
+    }
+
+    @Test
+    void the_sizes_of_other_pools_are_known() throws SQLException {
+        var tomcat = new org.apache.tomcat.jdbc.pool.DataSource();
+        tomcat.setMaxActive(7);
+        try (var dbcp = new BasicDataSource()) {
+            dbcp.setMaxTotal(7);
+
+            for (var pool : List.<DataSource>of(tomcat, dbcp)) {
+                var lazy = new LazyConnectionDataSourceProxy(pool);
+                PoolOfHandlers.putBehind(lazy);
+                assertThat(List.of(
+                                Transactions.jdbc(pool),
+                                new SpringTransactions(new JdbcTransactionManager(lazy), lazy)))
+                        .allSatisfy(transactions -> {
+                            assertThat(transactions.poolSize()).isEqualTo(7);
+                            assertThat(transactions.dependOnThread()).isFalse();
+                        });
+            }
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Backoff;
 import dev.tidings.Message;
 import dev.tidings.MessageInterceptor;
@@ -21,17 +22,21 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.saga.Saga;
+import dev.tidings.spi.Transactions;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Fleet.ShipSighted;
 import dev.tidings.spring.SagaBeanTest.AssignBerth;
 import dev.tidings.spring.SagaBeanTest.Voyage;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -42,6 +47,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -189,6 +196,40 @@ class TenantsTest {
                                     .singleValue())
                             .isEqualTo("acme"));
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_projection_writes_to_the_schema_that_a_pool_chooses_for_the_tenant(boolean isPlainJava) {
+        var tenant = isPlainJava ? "east" : "west";
+        database.run("create schema %1$s; create table %1$s.berth (ship text)".formatted(tenant));
+        var pool = new HikariDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                var connection = super.getConnection();
+                connection.setSchema(Objects.requireNonNullElse(TENANT.get(), "public"));
+                return connection;
+            }
+        };
+        pool.setDataSource(database.another());
+        var projection = Projection.named(tenant).on(LogWritten.class, (event, tx) -> {
+            if (tenant.equals(TENANT.get())) berth(tx);
+        });
+        var application =
+                application().withBean(DataSource.class, () -> pool).withBean(Projection.class, () -> projection);
+
+        (isPlainJava ? application.withBean(Transactions.class, () -> Transactions.jdbc(pool)) : application)
+                .run(context -> {
+                    TENANT.set(tenant);
+                    var entry = new LogWritten("moored");
+                    context.getBean(EventStore.class)
+                            .append(StreamId.of("log", tenant), ExpectedVersion.any(), List.of(entry, entry));
+
+                    await().until(() -> database.count("select count(*) from " + tenant + ".berth")
+                                    + database.berths().size()
+                            == 2);
+                    assertThat(database.berths()).isEmpty();
+                });
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class Interception {
         /** A setting that an interceptor makes in a transaction lasts until its end. */
         SAME_CONTEXT,
 
-        /** A persistence context takes its tenant when it begins, keeps entities, and writes them later. */
+        /** A persistence context or a routed connection takes its tenant when the transaction begins. */
         NONE
     }
 
@@ -65,6 +65,7 @@ public final class Interception {
         aroundHandlers.addAll(own);
         this.surroundsHandlers = !own.isEmpty() || !propagation.isEmpty();
         if (surroundsHandlers && transactions.havePersistenceContext()) this.sharing = Sharing.NONE;
+        else if (!aroundHandlers.isEmpty() && transactions.dependOnThread()) this.sharing = Sharing.NONE;
         else this.sharing = own.isEmpty() ? Sharing.ALL : Sharing.SAME_CONTEXT;
     }
 

@@ -53,6 +53,12 @@ public final class ConnectionLimiter {
         return 0;
     }
 
+    /** Returns whether all threads get equal connections. A wrapper or a subclass may route them by a tenant. */
+    public static boolean isPlainPool(@Nullable DataSource pool) {
+        var name = pool == null ? "" : pool.getClass().getName();
+        return SIZE_GETTERS.containsKey(name) || name.startsWith("org.postgresql.");
+    }
+
     boolean limitsHolders() {
         return limitsHolders;
     }

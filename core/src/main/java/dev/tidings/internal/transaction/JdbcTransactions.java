@@ -36,6 +36,11 @@ public final class JdbcTransactions implements Transactions {
     }
 
     @Override
+    public boolean dependOnThread() {
+        return !ConnectionLimiter.isPlainPool(pool);
+    }
+
+    @Override
     public <R extends @Nullable Object> R call(Work<R> work) throws Exception {
         var connection = new LazyConnection();
         try {
