@@ -140,9 +140,13 @@ public final class CommitToEffect implements Scenario {
             all.add(new Competitor(TIDINGS, settings, () -> take(tidings, pace, false)));
             all.add(new Competitor(
                     BATCHED, settings + ", but batched=" + Service.BATCH, () -> take(tidings, pace, true)));
-            if (!previous.members().isEmpty())
-                all.add(new Competitor(
-                        Series.previous(TIDINGS), hop(previous).settings(), () -> take(previous, pace, false)));
+            if (previous.members().isEmpty()) return all;
+            all.add(new Competitor(
+                    Series.previous(TIDINGS), hop(previous).settings(), () -> take(previous, pace, false)));
+            all.add(new Competitor(
+                    Series.previous(BATCHED),
+                    hop(previous).settings() + ", but batched=" + Service.BATCH,
+                    () -> take(previous, pace, true)));
             return all;
         }
 
