@@ -201,6 +201,17 @@
     <pluginManagement>
       <plugins>
         <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>none</doclint>
+            <quiet>true</quiet>
+            <notimestamp>true</notimestamp>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+          </configuration>
+        </plugin>
+        <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -484,14 +495,6 @@
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration>
-              <doclint>none</doclint>
-              <quiet>true</quiet>
-              <notimestamp>true</notimestamp>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
-            </configuration>
             <executions>
               <execution>
                 <goals>
@@ -499,6 +502,28 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- One Javadoc of all libraries, for ./tidings site. -->
+      <id>site</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <outputDirectory>${maven.multiModuleProjectDirectory}/site/target</outputDirectory>
+              <skippedModules>tidings-console,tidings-operations</skippedModules>
+              <doctitle>Tidings API</doctitle>
+              <windowtitle>Tidings API</windowtitle>
+              <header><![CDATA[<a href="{@docRoot}/../index.html" style="color: #fff">Manual</a>]]></header>
+              <bottom>Apache License 2.0</bottom>
+              <use>false</use>
+              <disableNoFonts>true</disableNoFonts>
+              <legacyMode>true</legacyMode>
+            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -540,7 +565,7 @@
       </build>
     </profile>
     <profile>
-      <!-- PIT changes a module's classes in one place at a time and looks which test notices: docs/proof/mutation.md. -->
+      <!-- PIT changes a module's classes in one place at a time and looks which test notices: see CONTRIBUTING.md. -->
       <id>mutation</id>
       <properties>
         <!-- In milliseconds, beyond the test's usual time. It includes the start of a broker or a database. -->

@@ -3,7 +3,7 @@
 
 say() { printf '%s\n' "$@" >&2; }
 
-# The exit codes of all verbs: docs/operations/command-line.md.
+# The exit codes of all verbs: docs/reference/command-line.md.
 fail() {
     printf 'tidings: ' >&2
     say "$@"

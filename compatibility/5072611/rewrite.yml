@@ -1,4 +1,4 @@
-# An OpenRewrite recipe. docs/guide/upgrading-source.md says how to run it.
+# An OpenRewrite recipe. docs/reference/from-preview-1.md says how to run it.
 ---
 type: specs.openrewrite.org/v1beta/recipe
 name: dev.tidings.UpgradeFrom5072611

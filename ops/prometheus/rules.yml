@@ -1,5 +1,5 @@
 # Alerts for services that use Tidings. Each one names a symptom that somebody has to look at.
-# The gauge tidings_trouble has a series for each entry of docs/operations/troubles.md, while that trouble lasts.
+# The gauge tidings_trouble has a series for each entry of docs/reference/troubles.md, while that trouble lasts.
 # Gauges that describe the database come from every instance of a service: max by (...) counts them once.
 groups:
   - name: tidings

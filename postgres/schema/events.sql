@@ -1,5 +1,5 @@
 -- The event store.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- The events of all streams. Rows are never changed.
 create table event (

@@ -1,5 +1,5 @@
 -- The inbox, which detects duplicates.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- Messages that took effect. The primary key detects duplicates.
 create table inbox (

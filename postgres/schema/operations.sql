@@ -1,5 +1,5 @@
 -- Troubles, the history of messages, bulk jobs and the audit trail.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- The troubles that only an instance knows, such as an open circuit breaker. An instance has a row only while it has
 -- such troubles, and renews it every few seconds. Each write also deletes the expired rows of other instances.

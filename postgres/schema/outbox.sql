@@ -1,5 +1,5 @@
 -- The outbox, and the lanes of its relays.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- Messages that are committed, and that the broker has not confirmed yet.
 create table outbox (

@@ -1,5 +1,5 @@
 -- The keys of personal data.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- One key for each person. Nobody can read the personal data about somebody whose row is deleted. A master key, which
 -- is not in the database, encrypts each key.

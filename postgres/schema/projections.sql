@@ -1,5 +1,5 @@
 -- Projections of the event store.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- The types of events that a projection handles. The row with the highest number counts, so an old instance does not
 -- skip events that only a newer version handles.

@@ -1,5 +1,5 @@
 -- Retries, dead letters and pauses.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 create table subscription_pause (
     queue text not null,

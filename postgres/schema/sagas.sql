@@ -1,5 +1,5 @@
 -- Sagas and their participants.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- One row for each saga. The transaction that advances a saga locks its row.
 create table saga (

@@ -1,5 +1,5 @@
 -- Scheduled and recurring messages.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 create table recurrence (
     source    text not null,

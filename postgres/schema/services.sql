@@ -1,5 +1,5 @@
 -- The queues, types and sagas that services declare.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 create table announcement (
     application text not null,

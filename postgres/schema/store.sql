@@ -1,5 +1,5 @@
 -- Functions for the whole schema.
--- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.
+-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.
 
 -- Planner hints for the functions that read tables, in one place.
 --

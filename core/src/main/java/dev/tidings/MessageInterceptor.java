@@ -23,7 +23,8 @@ public interface MessageInterceptor {
      *
      * <p>The handler's transaction begins and commits inside {@link Next#run}. Only in a batch, the transaction has
      * begun before and commits later. All messages of such a batch have the same propagated extensions. With a
-     * persistence context, as in JPA, there are no batches.
+     * persistence context, as in JPA, there are no batches. The same holds for a {@code DataSource} that wraps or
+     * extends its pool.
      *
      * <p>An exception before {@code next} fails the attempt, and so does a return without {@code next}. Afterwards the
      * outcome is fixed: a failure of the handler counts even if it is caught here, and an exception after a success is

@@ -14,6 +14,17 @@ import java.lang.annotation.Target;
  * <p>Without the key, a text reads as {@link #erased}. Any other component reads as null, so it must be
  * {@code @Nullable} or {@code Optional}. Needs a store and a master key: {@code Tidings.builder().masterKeys(…)}.
  * Publish such a record in a transaction; {@link Tidings#publisher()} refuses it.
+ *
+ * <p>An id must mean the same person in all records of a service. A record whose constructor refuses erased values is
+ * unreadable after an erasure; Tidings warns of it. If you mark a component of a snapshot later, empty the table
+ * {@code event_state}, which still has its plain text.
+ *
+ * <p>A subscriber without the key needs this mark only on components that are no text. With a store, it then needs a
+ * master key of its own. An upcaster sees decrypted values. Without the key it sees a text that begins with
+ * {@code tidings:personal:}, which it may move but not change.
+ *
+ * <p>In stored texts of exceptions, Tidings hides each decrypted value of three or more characters. It misses changed
+ * values, such as a name in capitals.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

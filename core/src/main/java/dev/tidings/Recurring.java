@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
  *
  * <p><b>Daylight saving.</b> If the clock skips the time of a tick, the tick comes when the clock jumps. If the clock
  * shows the time twice, the tick comes the first time. An expression for all 24 hours keeps its rhythm in real time.
+ *
+ * <p><b>Identity.</b> The time of the message is the tick, and its id follows from source, name and tick. So
+ * subscribers skip a tick that comes again after a failover.
  */
 public final class Recurring {
 

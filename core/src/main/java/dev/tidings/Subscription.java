@@ -43,6 +43,11 @@ public interface Subscription {
      *
      * <p>If the type of a message has a handler here, only that one runs.
      *
+     * <p>A message that matches no pattern is an unknown type. If exchanges are bound to each other, name the one to
+     * which it was published. If it was sent straight to the queue, the pattern is compared with its type. Data that is
+     * not JSON makes a dead letter, and so does bare JSON without {@link #typeFrom}. After you add a pattern, replay
+     * earlier dead letters yourself.
+     *
      * @param exchange such as {@code user.events}
      * @param pattern words with dots between them; {@code *} matches one word, and {@code #} any number of words
      * @throws ConfigurationException if the pattern is invalid, or if a message could match two patterns here
@@ -115,6 +120,10 @@ public interface Subscription {
      * <p>The wait for the transaction's connection and the commit do not count. Each call of a handler runs on a new
      * platform thread.
      *
+     * <p>The wait for a second connection counts. If a handler ignores the interrupt, Tidings reports it as stuck and
+     * starts the next message, until the queue has 100 such handlers. The pool logs the closed connection as broken,
+     * and replaces it.
+     *
      * @param timeout for each message, also in a batch; positive, and at most a day
      */
     default Subscription timeout(Duration timeout) {
@@ -133,8 +142,10 @@ public interface Subscription {
      * {@link #ordered()}, a batch has one message of each subject.
      *
      * <p>If one message fails, the batch rolls back. The others are handled without it, and it is handled again alone.
-     * If the commit fails, all its messages are handled again, one by one. Settings that a handler changes with
-     * {@code set local} also apply to the next message.
+     * If the commit fails, all its messages are handled again, one by one. A failure in a batch counts as no attempt.
+     *
+     * <p>Each message sees what it would see alone. So a handler's {@code SET} ends the batch. So does a callback for
+     * Spring's commit, as from MyBatis or a {@code TransactionalEventListener}, and an optimistic lock mode of JPA.
      *
      * @param messages the largest number in one transaction: 1 to 50, default 1
      */
@@ -143,6 +154,9 @@ public interface Subscription {
     /**
      * Reads bare messages too: those of other programs, whose body is the data alone. Each message that is no
      * CloudEvent then counts as bare. Needs {@link #idFrom} or {@link #atLeastOnce}.
+     *
+     * <p>The time of a bare message is its AMQP timestamp. Without one, a duplicate that comes after the inbox's
+     * retention takes effect again. The queues of sagas do not read bare messages.
      *
      * @param place holds the name of a type, or the value that the type declares for this place: its routing key, or a
      *     header of {@link BinaryMode} with the name of the header or field. Any other value is an unknown type
@@ -163,7 +177,11 @@ public interface Subscription {
         return QueueSubscription.from(this).idFrom(place);
     }
 
-    /** Sets where a bare message has its subject. An {@link #ordered()} subscription needs it. Default: no subject. */
+    /**
+     * Sets where a bare message has its subject. An {@link #ordered()} subscription needs it. Default: no subject.
+     *
+     * <p>A message without a value there has no order. The log reports the first one.
+     */
     default Subscription subjectFrom(Place place) {
         return QueueSubscription.from(this).subjectFrom(place);
     }
@@ -192,6 +210,9 @@ public interface Subscription {
      * or is paused. If a handler fails, its message is dropped. Cannot be combined with {@link #ordered()},
      * {@link #batched}, {@link #answer} or retries with a delay.
      *
+     * <p>A handler has one attempt, unless you set immediate ones. In Spring it runs in a transaction, so it waits
+     * during an outage of the database. Tidings cannot notice messages that a policy of the broker drops.
+     *
      * @param whenMissed runs after each time in which messages may have been missed: at the start, after a lost
      *     connection or a pause, and after a dropped message. Clear the whole cache here. It runs beside the handlers,
      *     without a transaction, and again if it throws an exception
@@ -204,6 +225,14 @@ public interface Subscription {
      * Lets {@link #answer} reply to further AMQP {@code reply-to} addresses. By default it replies only to temporary
      * queues and direct reply-to, so that a forged command cannot reach other queues. A command with another address is
      * handled without a reply, and logged.
+     *
+     * <p>Temporary queues begin with {@code amq.gen-}, {@code spring.gen-}, {@code tmp_} or
+     * {@code tidings.replies.tmp-}. A reply has the request's correlation-id, or else its message-id. It is a
+     * CloudEvent if the request was one, and otherwise the record alone. For Spring's {@code convertSendAndReceive},
+     * give it a {@code __TypeId__} with {@link BinaryMode}.
+     *
+     * <p>A direct reply is sent at most once. If its address is malformed, RabbitMQ 3.10 closes the connection, and
+     * other direct replies are lost. Any reply is dropped after the broker has refused it three times.
      *
      * @param addresses names of queues, which may end in {@code *} for any rest, or {@code exchange/routingKey}
      */
@@ -246,6 +275,10 @@ public interface Subscription {
      * with different subjects, or without one, are handled at the same time. The broker delivers the queue to one
      * instance at a time. Needs a store.
      *
+     * <p>An unreadable message has no known subject, and blocks nothing. One of an unknown type keeps its place. With
+     * {@link Ordering#SKIP}, later messages can also overtake a redelivered one, if its instance dies, loses the
+     * broker, or is still handling it 30 seconds into a pause.
+     *
      * @param ordering default {@link Ordering#NONE}
      */
     Subscription ordered(Ordering ordering);
@@ -254,6 +287,9 @@ public interface Subscription {
      * Stops handling while the circuit breaker is open. Messages then wait on the broker and in the store, and no
      * attempt is counted. Tidings reports the result of each handler to the circuit breaker. While it is half open,
      * each subscription tries one message at a time.
+     *
+     * <p>When it closes, messages that failed during the outage, or up to a minute before it, come back at once. Those
+     * with a {@link RetryAfter} keep their time.
      */
     Subscription circuitBreaker(CircuitBreaker breaker);
 

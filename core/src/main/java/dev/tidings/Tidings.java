@@ -242,7 +242,11 @@ public final class Tidings implements AutoCloseable {
         lifecycle.stopConsuming();
     }
 
-    /** Stops the subscriptions as {@link #stopConsuming()} does, then the relay and the connection to the broker. */
+    /**
+     * Stops the subscriptions as {@link #stopConsuming()} does, then the relay and the connection to the broker.
+     *
+     * <p>After the drain, this takes at most 16 s. Unpublished messages stay in the outbox.
+     */
     @Override
     public void close() {
         lifecycle.close();
@@ -397,13 +401,22 @@ public final class Tidings implements AutoCloseable {
         /**
          * Passes an extension on from each handled message to the messages and events that it causes, also through
          * sagas and projections. {@code baggage} is W3C baggage, and has its header. Default: none; at most 16.
+         *
+         * <p>Other threads of a handler inherit nothing. A saga keeps the context of its start event. Baggage keeps up
+         * to 64 whole members and 1,024 characters; that of Brave is not read. A stored event has 1,024 bytes for its
+         * source and its context. Tidings drops baggage that does not fit, and otherwise refuses the event.
          */
         public Builder propagate(String extension) {
             interception = interception.propagating(extension, null);
             return this;
         }
 
-        /** Passes an extension on, and also reads and writes it as a header, for services without Tidings. */
+        /**
+         * Passes an extension on, and also reads and writes it as a header, for services without Tidings.
+         *
+         * <p>The header's name is case-sensitive. Its value is a text, a number, a boolean or UTF-8 bytes, with up to
+         * 1,024 characters and no control characters. Any other value makes a dead letter.
+         */
         public Builder propagate(String extension, String header) {
             interception = interception.propagating(extension, requireNonNull(header, "header"));
             return this;
@@ -466,6 +479,15 @@ public final class Tidings implements AutoCloseable {
          * older start event, a command of an older saga, and an older append id, because they may be duplicates.
          * Default: no limit.
          *
+         * <p>Each instance deletes at its start and every six hours, so the shortest setting of all instances applies.
+         * A saga counts from its end, and an answer from the start of its saga. A longer retention does not bring
+         * deleted records back. If a participant refuses the commands of an old saga, resolve the step by hand and skip
+         * it. To start a saga with an old event, publish it with a new id.
+         *
+         * <p>Tidings reads the age from a UUIDv7 of 2021 or later. A saga whose start event has another id keeps a row
+         * with its key and status, and such an append id stays. A hash in the form of a UUID can look like an old
+         * UUIDv7: use {@code UUID.nameUUIDFromBytes}.
+         *
          * @param retention 1 to 36,500 days; longer than any saga that sends commands here can take
          */
         public Builder retention(Duration retention) {
@@ -515,6 +537,9 @@ public final class Tidings implements AutoCloseable {
 
         /**
          * Sets the keys that encrypt the keys of persons, for records with {@link Personal} components.
+         *
+         * <p>A new master key does not encrypt existing keys again. So it does not help if somebody has the old one and
+         * a copy of the table.
          *
          * @param keys 32 bytes each, in Base64: {@code openssl rand -base64 32}. The first one encrypts, and all of
          *     them decrypt

@@ -26,6 +26,9 @@ public interface Transaction extends Publisher {
      * {@code setReadOnly(true)} and {@code setTransactionIsolation} with an {@link java.sql.SQLException}. If the work
      * calls {@code rollback} and continues, the transaction fails. Savepoints are allowed.
      *
+     * <p>{@code unwrap} returns the driver's connection, for COPY or large objects. Do not end the transaction there or
+     * by SQL, because Tidings would not notice.
+     *
      * @throws ConfigurationException if no database is configured
      * @throws UnavailableException if the database gives no connection
      */

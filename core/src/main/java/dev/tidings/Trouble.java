@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Work that waits or sticks at one place, so that a person should look.
  *
- * @param code the kind, such as {@code sagas-stuck}. {@code docs/operations/troubles.md} lists all. Codes stay the same
+ * @param code the kind, such as {@code sagas-stuck}. {@code docs/reference/troubles.md} lists all. Codes stay the same
  *     from release to release, and later releases add more
  * @param name the queue, saga, projection, message type or recurring message; empty if the kind has no names
  * @param count how many messages, sagas, streams or handlers are affected, and 1 for a state. A store counts at most a

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
         versionProvider = Bench.Version.class)
 public final class Bench implements Callable<Integer> {
 
-    /** Exit code for wrong arguments; see docs/operations/command-line.md. */
+    /** Exit code for wrong arguments; see docs/reference/command-line.md. */
     private static final int USAGE = 2;
 
     private final Scenarios scenarios;

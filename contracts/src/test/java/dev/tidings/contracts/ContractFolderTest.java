@@ -115,7 +115,8 @@ class ContractFolderTest {
                     catchThrowable(() -> contracts.verify(FORMAT, records)).getMessage()));
         Files.writeString(Path.of("target", "failures.txt"), String.join("\n\n", failures) + "\n");
 
-        var guide = Files.readString(Path.of("..", "docs", "guide", "evolving-events.md"));
+        var guide = Files.readString(Path.of("..", "docs", "guide", "contracts.md"))
+                + Files.readString(Path.of("..", "docs", "reference", "contract-check.md"));
         assertThat(failures).allSatisfy(failure -> assertThat(guide).contains(failure));
     }
 

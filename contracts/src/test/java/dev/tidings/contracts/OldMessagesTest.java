@@ -172,7 +172,7 @@ class OldMessagesTest {
     @Test
     void the_guide_quotes_the_current_failure() throws IOException {
         var contracts = changedTo(Later.Paid.class);
-        var guide = Files.readString(Path.of("..", "docs", "guide", "evolving-events.md"));
+        var guide = Files.readString(Path.of("..", "docs", "reference", "contract-check.md"));
 
         assertThatThrownBy(() -> contracts.verify(FORMAT, Later.Paid.class))
                 .satisfies(failure -> assertThat(guide).contains(failure.getMessage()));

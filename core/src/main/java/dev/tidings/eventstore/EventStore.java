@@ -99,6 +99,14 @@ public interface EventStore {
      * {@link PersonErased}. Later data gets a new key. But if this handler or transaction has read the person's data,
      * all that it writes about them afterwards is erased too.
      *
+     * <p>A handler that begins after the erasure gets erased values. Running work keeps the key that it has used, so
+     * its writes about the person are erased too. Tidings cannot follow data from another transaction, from your own
+     * tables, or from a read beside {@code Tidings.join}.
+     *
+     * <p>A write throws a {@link dev.tidings.StoreException} with the SQL state 40001 if its work has seen the person
+     * both before the erasure and after a new registration. So does a write on a joined connection after an erasure.
+     * Tidings repeats a handler; repeat your own transaction yourself.
+     *
      * @param person the person's id, as in the records
      * @return false if there is no personal data about this person
      */

@@ -130,6 +130,8 @@ public final class Projection {
      * Divides the streams into parts that several instances can handle at the same time. Events of one stream stay in
      * order. The number cannot change after the first start.
      *
+     * <p>Each part gets every {@link PersonErased}, and goes on when all parts have applied it.
+     *
      * @param shards 1 to 64, default 1
      */
     public Projection shards(int shards) {

@@ -23,6 +23,10 @@ public interface Projections {
      * must run. They halt at the same event while their tables are compared. The old version stays up to date, so that
      * you can switch back.
      *
+     * <p>The view keeps its grants and options. After a switch back, columns that the old table lacks are null. If the
+     * old version no longer runs, retire it first. Nothing is compared then, and the messages from the time without it
+     * are never published.
+     *
      * @param projection the name of the new version, such as {@code customer-orders.v2}
      * @param differences whether to switch even if rows differ
      * @param atMost how long to wait until both versions have reached the same event, and for each batch that is

@@ -6,6 +6,10 @@ import dev.tidings.internal.records.RecordAdvice;
  * Settings for the snapshots of long streams. With them, a {@link Decider} reads only the events since the last
  * snapshot. A snapshot is a cache: if the state does not read back equal, the decider reads all events.
  *
+ * <p>Tidings then logs a warning. The usual causes are a null without {@code Nullable}, and a sealed interface without
+ * {@code JsonTypeInfo}. Order counts too: declare a {@code LinkedHashSet} as such, and set the comparator of a sorted
+ * collection in the record's constructor.
+ *
  * @param state the record of the state. If its components change, old snapshots are ignored. Mark personal components
  *     with {@link dev.tidings.Personal}
  * @param every the number of events between two snapshots, such as 100

@@ -15,6 +15,10 @@ import java.util.function.Function;
  *
  * <p>{@link #named} makes the only implementation; applications do not write their own.
  *
+ * <p>Each queue of a saga handles up to 16 messages in one transaction, on four threads. If a function throws an
+ * exception, those for the earlier messages run again. With a local step, interceptors or a context, each message has
+ * its own transaction, and a queue has 32 threads.
+ *
  * @param <S> the state: a record, stored as JSON
  */
 public interface Saga<S extends Record> extends Steps<S, Saga<S>> {
@@ -43,6 +47,8 @@ public interface Saga<S extends Record> extends Steps<S, Saga<S>> {
     /**
      * Sets how long an instance may run before it is compensated. Default: no limit. The deadline no longer applies
      * once an {@linkplain Step#irreversible irreversible} step is sent.
+     *
+     * <p>If the saga's queue has stood still, the deadline waits up to 30 s longer, so that waiting replies come first.
      */
     Saga<S> deadline(Duration deadline);
 

@@ -24,6 +24,9 @@ public interface Step<S, R> {
     /**
      * Sets how long the step waits for a reply. Default 30 s. The time begins up to a second after the broker has the
      * command; after an outage of the broker, up to 30 s. A reply that is already in the queue counts as in time.
+     *
+     * <p>A reply can still be too late if it is being retried, as after a failure of the next local step, or if a
+     * slower instance has fetched it.
      */
     Step<S, R> timeout(Duration timeout);
 
@@ -54,6 +57,9 @@ public interface Step<S, R> {
     /**
      * Declares that nothing can undo the step. Once its command is sent, the saga cannot be cancelled, and each later
      * step needs {@link #otherwise}. If no reply arrives, the saga is {@link SagaStatus#STUCK}.
+     *
+     * <p>It is also stuck if a repeated command is refused, because the first one may have taken effect. If it did,
+     * skip the step. Otherwise resume the saga: the next refusal then undoes it.
      */
     Step<S, R> irreversible();
 

@@ -35,10 +35,8 @@ class EvolvingEventsTest {
     /** The first deployed version. */
     static final class First {
 
-        // snippet: first-version
         @EventType("customer.joined")
         record CustomerJoined(@Subject String customer, String email) {}
-        // end
 
         private First() {}
     }
@@ -208,10 +206,8 @@ class EvolvingEventsTest {
         var present = subscribe("letters.queue", Major.CustomerJoined.class, CloudEventsJson.format());
 
         publisher(First.CustomerJoined.class, Major.CustomerJoined.class).inTransaction(tx -> {
-            // snippet: both-versions
             tx.publish(new First.CustomerJoined("ada", "ada@example.org"));
             tx.publish(new Major.CustomerJoined("ada", List.of("ada@example.org", "ada@example.com")));
-            // end
         });
 
         assertThat(take(old).email()).isEqualTo("ada@example.org");

@@ -1,5 +1,6 @@
 package dev.tidings.e2e;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,9 +19,11 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the code of the guides about failing handlers, with broker and store in memory. */
@@ -64,6 +67,19 @@ class FailuresGuideTest {
 
             await().until(() -> mails.sent.equals(List.of(1)));
         }
+    }
+
+    @Test
+    void thirty_attempts_take_a_day() {
+        // snippet: retry-for-a-day
+        var forADay =
+                Backoff.exponential(ofMinutes(1)).max(ofHours(1)).jitter(0).attempts(30);
+        // end
+        var total = IntStream.rangeClosed(1, forADay.attempts())
+                .mapToObj(failed -> forADay.after(failed, new Random(1)).orElse(Duration.ZERO))
+                .reduce(Duration.ZERO, Duration::plus);
+
+        assertThat(total.toHours()).isEqualTo(24);
     }
 
     @Test

@@ -94,7 +94,6 @@ class GuideTest {
         Broker broker = memory.connect();
         var warehouseQueue = warehouseQueue();
 
-        // snippet: builder
         tidings = Tidings.builder()
                 .source("urn:shop:order-service")
                 .broker(broker)
@@ -104,7 +103,6 @@ class GuideTest {
                 .subscribe(warehouseQueue)
                 .build();
         tidings.start();
-        // end
     }
 
     @AfterEach

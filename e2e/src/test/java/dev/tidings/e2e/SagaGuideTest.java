@@ -235,9 +235,7 @@ class SagaGuideTest {
                 orderStore,
                 application -> application
                         .types(OrderPlaced.class)
-                        // snippet: saga-run
                         .saga(saga)
-                        // end
                         .subscribe(Subscription.of("ends.queue")
                                 .on(OrderConfirmed.class, (message, tx) -> ends.add(message.data()))
                                 .on(OrderRejected.class, (message, tx) -> ends.add(message.data()))));

@@ -10,6 +10,11 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Attributes, keys of maps, enum constants, and names from {@code @JsonProperty} or {@code @JsonNaming} stay as they
  * are.
+ *
+ * <p>An upcaster sees the data as it was written, and may add a member in either spelling. Below {@code JsonUnwrapped}
+ * with a prefix or a suffix, only one spelling is read, and an optional value in the other is lost: fix those names
+ * with {@code JsonProperty} before a switch. Do not switch with Jackson's own naming strategy, which reads only one
+ * spelling.
  */
 public enum MemberNames {
 

@@ -44,7 +44,7 @@ class MetricNamesTest {
 
     @Test
     void the_page_lists_every_metric() throws IOException {
-        assertThat(found("^\\| `([a-z]+\\.[a-z.]+)`", Path.of("docs", "operations", "monitoring.md")))
+        assertThat(found("^\\| `([a-z]+\\.[a-z.]+)`", Path.of("docs", "reference", "metrics.md")))
                 .containsExactlyInAnyOrderElementsOf(metrics());
     }
 

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * development. Do not use the RabbitMQ instrumentation of the OpenTelemetry agent as well: it records the same sends
  * again. Thread-safe.
  *
+ * <p>Unlike in the conventions, spans have no address of the broker, {@code dead letter} has the kind {@code CONSUMER},
+ * and a consumer's destination is only its queue. In the batch of a saga, each message stays in its trace.
+ *
  * @see <a href="https://opentelemetry.io/docs/specs/semconv/messaging/messaging-spans/">Semantic conventions</a>
  */
 public final class TidingsTracing implements MessageTracing {

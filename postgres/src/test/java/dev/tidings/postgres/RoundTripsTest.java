@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The round trips to the database on each path, as docs/operations/sizing.md lists them. Each count includes one
+ * The round trips to the database on each path, as docs/capacity.md lists them. Each count includes one
  * statement of the application, unless the test says otherwise.
  */
 @Tag("faults")

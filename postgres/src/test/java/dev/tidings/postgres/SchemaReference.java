@@ -19,7 +19,7 @@ final class SchemaReference {
     private static final Pattern LIST = Pattern.compile("(?m)^\\{wrap}(.*)$");
     private static final int WIDTH = 120;
     private static final String NOTICE =
-            "-- Generated for reading, from a migrated database. Do not run or edit it: see docs/operations/tables.md.\n";
+            "-- Generated for reading, from a migrated database. Do not run or edit it: see docs/reference/tables.md.\n";
 
     /** @param names matches the start of its objects' names */
     private record Subject(String file, String title, String names) {}

@@ -69,7 +69,7 @@ class SchemaReferenceTest {
 
     @Test
     void the_page_for_administrators_names_each_table_once() throws Exception {
-        var page = Files.readString(Path.of("..", "docs", "operations", "tables.md"));
+        var page = Files.readString(Path.of("..", "docs", "reference", "tables.md"));
         var named = Pattern.compile("(?m)^\\| `([^|]+)` \\|")
                 .matcher(page)
                 .results()

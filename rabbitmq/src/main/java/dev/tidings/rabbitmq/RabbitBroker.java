@@ -71,6 +71,13 @@ public final class RabbitBroker {
          * <p>The queue's own settings decide whether the broker can lose a message. An ordered subscription needs a
          * queue with a single active consumer; otherwise the start fails.
          *
+         * <p>Tidings finds that argument by declarations that the broker refuses and logs. This needs
+         * {@link TopologyMode#DECLARE} and the permission to configure. It may fail if queue, vhost and the value of
+         * one argument have more than about 70 bytes together.
+         *
+         * <p>Without a store, a failing message goes round for ever if the {@code .dlq} returns its messages after a
+         * TTL.
+         *
          * @throws ConfigurationException if a name is empty or has more than 255 bytes
          */
         public Builder existingQueues(String... names) {
@@ -84,6 +91,9 @@ public final class RabbitBroker {
          *
          * <p>Tidings binds its own queues to them. It adds no binding between an existing exchange and an
          * {@linkplain #existingQueues existing queue}.
+         *
+         * <p>A fanout or headers exchange sends all its messages to such a queue; to filter by headers, bind an
+         * existing queue yourself. A direct exchange does not match patterns.
          *
          * @throws ConfigurationException if a name is empty or has more than 255 bytes
          */

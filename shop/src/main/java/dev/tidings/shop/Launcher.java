@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "(demo | run)")
 public final class Launcher {
 
-    /** Exit code for wrong arguments; see docs/operations/command-line.md. */
+    /** Exit code for wrong arguments; see docs/reference/command-line.md. */
     private static final int USAGE = 2;
 
     private Launcher() {}

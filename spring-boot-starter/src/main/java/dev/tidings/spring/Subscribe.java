@@ -28,6 +28,9 @@ import java.lang.annotation.Target;
  *
  * <p>Startup fails if the method is private, static, final or {@code @Async}, has other parameters, or has a
  * {@code @Transactional} that leaves the message's transaction.
+ *
+ * <p>A {@code Bean} method must declare the class that has these methods, not an interface without them. Otherwise
+ * startup can fail, and a lazy bean gets no messages.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

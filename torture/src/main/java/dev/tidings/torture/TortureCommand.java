@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "2:wrong call",
             "3:violations, or a defect was not found"
         },
-        footer = "%nHow to read the report: docs/proof/README.md",
+        footer = "%nHow to read the report: docs/proof/torture.md",
         mixinStandardHelpOptions = true)
 public final class TortureCommand implements Callable<Integer> {
 

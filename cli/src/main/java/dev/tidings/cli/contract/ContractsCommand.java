@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
         name = "contracts",
         description = {
             "Shows which subscribers a change of a message type breaks, and describes the messages of a service.",
-            "Contracts are accepted and checked by a test: docs/guide/evolving-events.md.",
+            "Contracts are accepted and checked by a test: docs/guide/contracts.md.",
             "Exit code 3 of can-publish: a subscriber cannot read the version, or that is unknown.",
             "Exit code 3 of diff: old subscribers cannot read new messages."
         },

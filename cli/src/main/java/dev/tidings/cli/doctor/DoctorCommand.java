@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "                         with TIDINGS_DATABASE_USER and TIDINGS_DATABASE_PASSWORD",
             "  NO_COLOR               disables colours",
             "",
-            "Each finding is explained in docs/operations/doctor.md."
+            "Each finding is explained in docs/reference/troubles.md."
         })
 public final class DoctorCommand implements Callable<Integer> {
 

@@ -13,8 +13,10 @@ import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.resilience4j.Resilience4jBreaker;
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.Subscribe;
+import dev.tidings.spring.SubscriptionCustomizer;
 import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.net.URI;
@@ -42,7 +44,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Runs the code of docs/guide/spring-boot.md, with an in-memory broker and a real database. */
+/** Runs the code of docs/guide/publishing.md and handling.md, with an in-memory broker and a real database. */
 @Tag("faults")
 class SpringGuideTest {
 
@@ -71,6 +73,7 @@ class SpringGuideTest {
             await().until(() -> greeted.list().equals(List.of("visit-7")));
 
             var tidings = application.getBean(Tidings.class);
+            assertThat(tidings.circuitBreakers()).containsOnlyKeys("greeting.queue");
             var ada = new CustomerRegistered(UUID.randomUUID(), "Ada");
             var events = application.getBean(EventStore.class);
             tidings.inTransaction(
@@ -106,6 +109,14 @@ class SpringGuideTest {
     @EnableAutoConfiguration
     @Import({Desk.class, Customers.class, Greetings.class})
     static class Application {
+
+        // snippet: customizer
+        @Bean
+        SubscriptionCustomizer mailServerBreaker() {
+            var breaker = Resilience4jBreaker.of("mail-server");
+            return each -> each.queue().equals("greeting.queue") ? each.circuitBreaker(breaker) : each;
+        }
+        // end
 
         // snippet: spring-projection
         @Bean

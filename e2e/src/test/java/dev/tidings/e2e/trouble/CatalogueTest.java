@@ -3,9 +3,9 @@ package dev.tidings.e2e.trouble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.testkit.internal.docs.GeneratedTable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,8 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** No entry of the catalogue is missing from the walk, the alerts or the documentation. */
 class CatalogueTest {
-
-    private static final Path OPERATIONS = Path.of("..", "docs", "operations");
 
     @Test
     void each_entry_has_a_case_in_the_walk() {
@@ -37,33 +35,14 @@ class CatalogueTest {
 
     @Test
     void the_page_of_troubles_has_a_row_for_each_entry() throws IOException {
-        var rows = Files.readAllLines(OPERATIONS.resolve("troubles.md")).stream()
-                .filter(line -> line.contains("](on-call.md#"));
+        var table = new GeneratedTable("Code, and detail of the health", "Trouble", "Alert");
+        for (var kind : TroubleKind.values())
+            table.row(
+                    "`%s`, `%s`".formatted(kind.code(), kind.healthKey()),
+                    "%s (%s)".formatted(kind.title(), kind.severity().name().toLowerCase(Locale.ROOT)),
+                    "[%s](../operations/on-call.md#%s)"
+                            .formatted(kind.alert(), kind.alert().toLowerCase(Locale.ROOT)));
 
-        assertThat(rows)
-                .containsExactlyElementsOf(
-                        Stream.of(TroubleKind.values()).map(CatalogueTest::row).toList());
-    }
-
-    private static String row(TroubleKind kind) {
-        return "| `%s` | %s | %s | `%s` | [%s](on-call.md#%s) | %s |"
-                .formatted(
-                        kind.code(),
-                        kind.title(),
-                        kind.severity().name().toLowerCase(Locale.ROOT),
-                        kind.healthKey(),
-                        kind.alert(),
-                        kind.alert().toLowerCase(Locale.ROOT),
-                        kind.whyUnseenInConsole() == null
-                                ? "`" + kind.page("service", "name").replaceAll("\\?.*", "") + "`"
-                                : "none");
-    }
-
-    @Test
-    void the_page_of_the_doctor_explains_each_finding() throws IOException {
-        var page = Files.readString(OPERATIONS.resolve("doctor.md"));
-
-        assertThat(TroubleKind.values())
-                .allSatisfy(kind -> assertThat(page).contains("\n| `" + kind.findingCode() + "` |"));
+        table.verify("troubles.md");
     }
 }

@@ -14,7 +14,7 @@ import org.springframework.util.FileSystemUtils;
 final class Recipe {
 
     private static final Path FILE = Tools.ROOT.resolve("compatibility/5072611/rewrite.yml");
-    private static final Path GUIDE = Tools.ROOT.resolve("docs/guide/upgrading-source.md");
+    private static final Path GUIDE = Tools.ROOT.resolve("docs/reference/from-preview-1.md");
     private static final Pattern COMMAND = Pattern.compile("(?s)\nmvn (.*?)\n```");
     private static final Pattern MOVE =
             Pattern.compile("oldFullyQualifiedTypeName: (\\S+), newFullyQualifiedTypeName: (\\S+)}");

@@ -50,7 +50,7 @@ public final class DatabaseReason {
             case "3D000" -> "Correct the database's name in TIDINGS_DATABASE_URL, or create the database.";
             case "42501" ->
                 "Use the role of the services, or grant this one usage of the schema and select on its tables."
-                        + " docs/operations/command-line.md has the statements.";
+                        + " docs/operations/least-privileges.md has the statements.";
             case "53300" -> "The server has no free connection. Close some, or raise max_connections.";
             case "57014" -> "The query took too long. Try again when the database is less busy.";
             case "57P03" -> "The server is starting or stopping. Try again in a moment.";

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         })
 public final class DemoCommand implements Callable<Integer> {
 
-    /** Exit code if a check fails; see docs/operations/command-line.md. */
+    /** Exit code if a check fails; see docs/reference/command-line.md. */
     private static final int NOT_SO = 3;
 
     private static final int HIGHEST_PORT = 65_535;

@@ -25,7 +25,6 @@ class NotifyOfOrders {
     }
 
     /** Sends one mail for each order, with the same guarantees as {@link WelcomeNewUsers#welcome}. */
-    // snippet: tell-of-orders
     @Subscribe(queue = "email.order.queue")
     void tell(Message<OrderEnded> event, Transaction tx) throws MessagingException {
         var customer = recipients
@@ -40,5 +39,4 @@ class NotifyOfOrders {
         tx.publish(new EmailSent(customer.userId(), sent.type(), sent.recipient(), sent.sentAt()));
         log.info("order mail sent: customer={} message={}", customer.userId(), sent.messageId());
     }
-    // end
 }

@@ -17,7 +17,6 @@ public class InventoryService {
 
     public static final ShopService SERVICE = new ShopService("inventory-service", InventoryService.class);
 
-    // snippet: answer-in-spring
     /** Handles the saga's commands. Tidings sends the return value of each handler as the reply. */
     @Bean
     Subscription inventoryCommands(Warehouse warehouse) {
@@ -31,7 +30,6 @@ public class InventoryService {
                         ReleaseInventory.class,
                         (message, tx) -> warehouse.release(message.data().orderId(), tx));
     }
-    // end
 
     @Bean
     Clock clock() {

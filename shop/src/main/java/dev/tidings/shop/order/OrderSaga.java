@@ -24,7 +24,6 @@ final class OrderSaga {
     /** @param patience how long to wait for a reply; the saga sends a command up to three times */
     static Saga<OrderState> definition(Duration patience, Orders orders) {
         var again = Backoff.fixed(patience).attempts(3);
-        // snippet: order-saga
         return Saga.named(NAME, 1, OrderState.class)
                 .startedBy(OrderPlaced.class, OrderPlaced::orderId, OrderState::of)
                 // Compensated last: the order is rejected after all other steps are undone.
@@ -79,7 +78,6 @@ final class OrderSaga {
                     orders.handle(tx, s.orderId(), new Confirm(s.total()));
                     return s;
                 });
-        // end
     }
 
     private static Outcome<OrderState> refused(OrderState order, String reason) {

@@ -17,12 +17,10 @@ public class OrderService {
 
     public static final ShopService SERVICE = new ShopService("order-service", OrderService.class);
 
-    // snippet: saga-in-spring
     @Bean
     Saga<OrderState> orderSaga(OrderProperties properties, Orders orders) {
         return OrderSaga.definition(properties.patience(), orders);
     }
-    // end
 
     @Bean
     Projection customerOrdersProjection(CustomerOrders orders) {

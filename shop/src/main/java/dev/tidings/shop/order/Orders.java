@@ -28,12 +28,10 @@ class Orders {
         handle(current, id, command);
     }
 
-    // snippet: order-handle
     /** Stores the events that the command causes, and publishes them in the same transaction. */
     void handle(Transaction tx, UUID id, OrderCommand command) {
         for (var event : events.handle(tx, OrderRules.DECIDER, stream(id), command)) tx.publish((Record) event);
     }
-    // end
 
     /** Returns the committed history; it has no events if the order does not exist. */
     OrderHistory history(UUID id) {

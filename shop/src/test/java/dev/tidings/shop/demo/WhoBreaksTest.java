@@ -35,7 +35,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("release-examples")
 class WhoBreaksTest {
 
-    private static final Path GUIDE = Path.of("..", "docs", "guide", "evolving-events.md");
+    private static final Path GUIDE = Path.of("..", "docs", "guide", "contracts.md");
     private static final Path CONTRACTS = Path.of("contracts", "user");
 
     @EventType("user.created")

@@ -35,7 +35,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.SmartDataSource;
 
-/** The handler of email-service, tested with a crash at every point; see docs/guide/testing.md. */
+/** The handler of email-service, tested with a crash at every point; see docs/guide/crash-tests.md. */
 @Tag("release-examples")
 class WelcomeCrashTest {
 

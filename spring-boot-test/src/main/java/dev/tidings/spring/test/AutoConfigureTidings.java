@@ -24,6 +24,9 @@ import org.springframework.context.annotation.Import;
  * </ul>
  *
  * <p>The context does not start if the application defines its own {@code Tidings} or {@code Store} bean.
+ *
+ * <p>The database user needs the right to create schemas. The schema of a killed JVM is dropped after a day. Your own
+ * clocks and circuit breakers keep the real time. A slice ignores the settings of queues whose handlers it lacks.
  */
 @Documented
 @Inherited

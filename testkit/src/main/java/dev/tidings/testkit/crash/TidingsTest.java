@@ -70,6 +70,9 @@ public final class TidingsTest implements TestTemplateInvocationContextProvider 
      *
      * <p>{@code now()} and {@code clock_timestamp()} return simulated time, but {@code current_timestamp} does not.
      *
+     * <p>For this, the matrix creates the schema {@code tidings_simulation}, and changes defaults of columns and search
+     * paths of functions.
+     *
      * @param dataSource connects as the owner of the tables; a pool saves time
      *
      * @param store creates the store on a data source of the simulation: {@code PostgresStore::of}
