@@ -16,7 +16,7 @@ EOF
 # A shell script names its shell in the first line, or ends in .sh.
 check_scripts() (
     cd "$ROOT" || exit
-    find . \( -name .git -o -name .tidings -o -name target -o -name '*-results' \) -prune -o -type f \
+    find . \( -name .git -o -name .tidings -o -name target -o -name node_modules -o -name '*-results' \) -prune -o -type f \
         -exec awk '/^#!.*[\/ ](ba)?sh( |$)/ || FILENAME ~ /\.sh$/ { print FILENAME } { nextfile }' {} + |
         tr '\n' '\0' | xargs -0 shellcheck --external-sources
 )

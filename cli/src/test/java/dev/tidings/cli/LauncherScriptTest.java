@@ -33,8 +33,9 @@ class LauncherScriptTest {
 
     @Test
     void help_lists_the_verbs_of_all_releases() throws Exception {
-        var verbs = "demo install test simulate bench torture run doctor explain dlq retries saga subscriptions events"
-                + " contracts schema";
+        var verbs =
+                "demo install test site simulate bench torture run doctor explain dlq retries saga subscriptions events"
+                        + " contracts schema";
 
         var help = checkout.run(0);
 

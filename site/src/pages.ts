@@ -1,0 +1,72 @@
+// Copies the repository's Markdown to one folder for VitePress. It follows the links from the front page.
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, extname, join, relative, resolve } from 'node:path'
+import type { DefaultTheme } from 'vitepress'
+
+const ROOT = resolve('..')
+const JAVADOC = resolve('target/apidocs')
+const FRONT_PAGE = 'site/index.md'
+const CONTENTS = 'docs/README.md'
+const LINK = /\]\(([^)#:]+)(#[^)]*)?\)/g
+
+export const PAGES = resolve('target/pages')
+
+const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
+
+/** Returns the place of a file on the site. The manual is at the top, and the rest of the repository below `project`. */
+function placeOf(file: string): string {
+  if (file === FRONT_PAGE) return 'index.md'
+  if (file === CONTENTS) return 'contents.md'
+  return (file.startsWith('docs/') ? relative('docs', file) : `project/${file}`).replace(/README\.md$/, 'index.md')
+}
+
+function write(place: string, text: string) {
+  mkdirSync(dirname(join(PAGES, place)), { recursive: true })
+  writeFileSync(join(PAGES, place), text)
+}
+
+/** Copies a file and all that it links to, and returns the place to which a link must lead. */
+function stage(file: string, seen: Set<string>): string {
+  const place = placeOf(file)
+  const javadoc = file.replace(/.*\/src\/main\/java\/(.*)\.java$/, '$1.html')
+  if (file.endsWith('.java') && existsSync(join(JAVADOC, javadoc))) return `api/${javadoc}`
+  if (/\.(png|svg|html)$/.test(file)) {
+    cpSync(join(ROOT, file), join(PAGES, file.endsWith('.html') ? 'public' : '', place))
+    return place
+  }
+  if (!file.endsWith('.md')) {
+    const listing = `source/${file.replaceAll('.', '-')}.md`
+    const code = `~~~${extname(file).slice(1)}\n${read(file).trimEnd()}\n~~~`
+    write(listing, `# ${basename(file)}\n\nThis is \`${file}\` in the repository.\n\n${code}\n`)
+    return listing
+  }
+  if (!seen.has(file)) {
+    seen.add(file)
+    const follow = (_: string, target: string, anchor = '') =>
+      `](./${relative(dirname(place), stage(join(dirname(file), target), seen))}${anchor})`
+    write(place, read(file).replace(LINK, follow))
+  }
+  return place
+}
+
+export function stagePages() {
+  rmSync(PAGES, { recursive: true, force: true })
+  cpSync(JAVADOC, join(PAGES, 'public/api'), { recursive: true })
+  cpSync(join(ROOT, 'console/src/main/resources/dev/tidings/console/assets/icon.svg'), join(PAGES, 'public/icon.svg'))
+  stage(FRONT_PAGE, new Set())
+}
+
+/** Returns a group for each heading of the table of contents. */
+export function sidebar(): DefaultTheme.SidebarItem[] {
+  return read(CONTENTS)
+    .split('\n## ')
+    .slice(1)
+    .map((section, index) => ({
+      text: section.split('\n')[0],
+      collapsed: index > 0,
+      items: [...section.matchAll(/\[(.+)\]\((.+)\)/g)].map(([, text, target]) => ({
+        text,
+        link: `/${placeOf(join('docs', target))}`.replace(/(index)?\.md$/, '')
+      }))
+    }))
+}
