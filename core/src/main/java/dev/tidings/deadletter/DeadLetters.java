@@ -42,7 +42,8 @@ public interface DeadLetters {
      * Sends a dead letter back with another body, and keeps the original. If the service cannot read the new body, or
      * if it contains another id, source or time, the message becomes a dead letter again.
      *
-     * <p>A member that is encrypted in the original is stored encrypted, with the same key.
+     * <p>A member that is encrypted in the original is stored encrypted, with the same key. A personal member that the
+     * original lacks is not encrypted.
      *
      * @return false if the dead letter no longer exists
      * @throws IllegalArgumentException if the body has such a member in plain text, and its key is not available
