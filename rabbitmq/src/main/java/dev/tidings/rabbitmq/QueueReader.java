@@ -120,7 +120,8 @@ final class QueueReader {
     synchronized boolean readOn(Connection connection, boolean ordered) throws IOException {
         if (!isMissing() || retry.waitAt(System.nanoTime()) > 0) return true;
         try {
-            open(connection, ordered);
+            if (ordered) openOrdered(connection);
+            else open(connection, Map.of());
             conditions.resolve(about());
             return true;
         } catch (IOException | ShutdownSignalException e) {
@@ -137,15 +138,26 @@ final class QueueReader {
         }
     }
 
+    /** From RabbitMQ 4.3.2 on, a classic queue refuses the argument, because it has no such timeout. */
+    private void openOrdered(Connection connection) throws IOException {
+        try {
+            open(connection, ORDERED);
+        } catch (IOException e) {
+            var refusal = Refusal.of(e);
+            if (refusal == null || refusal.code() != AMQP.PRECONDITION_FAILED) throw e;
+            open(connection, Map.of());
+        }
+    }
+
     @SuppressWarnings("CatchingUnchecked")
-    private void open(Connection connection, boolean ordered) throws IOException {
+    private void open(Connection connection, Map<String, Object> arguments) throws IOException {
         conditions.forget(aboutOversized()); // the message comes again if it is still there
         var opened = NoChannelException.open(connection);
         try {
             var reading = new Receiver(opened);
             opened.basicQos(prefetch);
             tag = temporary == null
-                    ? opened.basicConsume(queue, false, ordered ? ORDERED : Map.of(), reading)
+                    ? opened.basicConsume(queue, false, arguments, reading)
                     : temporary.consumeOn(opened, reading);
             current = reading;
             since = System.nanoTime();

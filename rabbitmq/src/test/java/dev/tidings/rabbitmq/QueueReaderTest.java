@@ -4,9 +4,12 @@ import static dev.tidings.testkit.contract.broker.BrokerSteps.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
 import dev.tidings.spi.Delivery;
 import dev.tidings.testkit.contract.broker.Names;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +48,32 @@ class QueueReaderTest {
         assertThat(rabbit.channels()).hasSize(1);
         assertThat(reader.hasLostChannel()).isFalse();
         assertThat(reader.untilRetry(System.nanoTime())).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void an_ordered_queue_that_refuses_the_consumer_timeout_is_read_without_it() throws Exception {
+        rabbit.operator().queueDeclare(queue, true, false, false, Map.of("x-single-active-consumer", true));
+        for (byte i = 0; i < 10; i++) rabbit.operator().basicPublish("", queue, null, new byte[] {i});
+
+        reader.readOn(refusingTheTimeout(Connection.class, rabbit.connection()), true);
+
+        assertThat(conditions.lasting()).isEmpty();
+        for (byte i = 0; i < 10; i++)
+            assertThat(deliveries.take().message().body()).containsExactly(i);
+    }
+
+    /** Acts as RabbitMQ 4.3.2 does for a classic queue. The broker gets an invalid argument, and closes the channel. */
+    private static <T> T refusingTheTimeout(Class<T> type, T target) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, given) -> {
+            if (method.getName().equals("basicConsume") && ((Map<?, ?>) given[2]).containsKey("x-consumer-timeout"))
+                given[2] = Map.of("x-priority", "no number");
+            try {
+                var result = method.invoke(target, given);
+                return result instanceof Channel channel ? refusingTheTimeout(Channel.class, channel) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        }));
     }
 
     @Test
