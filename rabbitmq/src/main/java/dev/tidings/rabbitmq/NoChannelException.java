@@ -16,6 +16,7 @@ final class NoChannelException extends IOException {
     static Channel open(Connection connection) throws IOException {
         var channel = connection.createChannel();
         if (channel == null) throw new NoChannelException(connection.getChannelMax());
+        channel.addShutdownListener(signal -> ExpiredToken.closeIfRefused(connection, signal));
         return channel;
     }
 }
