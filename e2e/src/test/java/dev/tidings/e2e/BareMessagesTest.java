@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.amqp.rabbit.retry.RepublishMessageRecoverer;
 
 /** A subscription reads the bare JSON of other programs. */
 class BareMessagesTest {
@@ -415,6 +416,18 @@ class BareMessagesTest {
                 Map.of("exchange", "customers", "routing-keys", List.of("created")));
 
         send("", QUEUE, MessageProperties.none().headers(Map.of("x-death", deaths)), ADA);
+
+        assertThat(take(handled).type()).isEqualTo("customer.created");
+    }
+
+    @Test
+    void a_message_that_spring_amqp_has_parked_has_its_first_routing_key() {
+        start(customers().typeFrom(routingKey()).atLeastOnce());
+        var headers = Map.<String, Object>of(
+                RepublishMessageRecoverer.X_ORIGINAL_EXCHANGE, "customers",
+                RepublishMessageRecoverer.X_ORIGINAL_ROUTING_KEY, "created");
+
+        send("", QUEUE, MessageProperties.none().headers(headers), ADA);
 
         assertThat(take(handled).type()).isEqualTo("customer.created");
     }

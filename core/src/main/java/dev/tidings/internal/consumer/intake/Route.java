@@ -1,23 +1,25 @@
 package dev.tidings.internal.consumer.intake;
 
+import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.DeadLetterHeaders;
 import dev.tidings.spi.IncomingMessage;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The exchange and the routing key with which a message was published. */
 record Route(String exchange, String key) {
 
     /**
-     * A message that was moved back from a dead letter queue comes through the default exchange. Tidings or RabbitMQ
-     * has then noted its first route in a header.
+     * A message that was moved back from a dead letter queue comes through the default exchange. Tidings, Spring AMQP
+     * or RabbitMQ has then noted its first route in a header.
      */
     static Route of(IncomingMessage message) {
         var properties = message.properties();
         if (message.exchange().isEmpty()) {
-            var exchange = properties.text(DeadLetterHeaders.ORIGIN_EXCHANGE);
-            var key = properties.text(DeadLetterHeaders.ORIGIN_ROUTING_KEY);
-            if (exchange != null && !exchange.isEmpty() && key != null) return new Route(exchange, key);
+            var noted = notedIn(properties, DeadLetterHeaders.ORIGIN_EXCHANGE, DeadLetterHeaders.ORIGIN_ROUTING_KEY);
+            if (noted == null) noted = notedIn(properties, "x-original-exchange", "x-original-routingKey");
+            if (noted != null) return noted;
             if (properties.headers().get("x-death") instanceof List<?> deaths
                     && !deaths.isEmpty()
                     && deaths.getLast() instanceof Map<?, ?> first // the newest comes first
@@ -27,5 +29,11 @@ record Route(String exchange, String key) {
                     && keys.getFirst() instanceof String firstKey) return new Route(from, firstKey);
         }
         return new Route(message.exchange(), message.routingKey());
+    }
+
+    private static @Nullable Route notedIn(MessageProperties properties, String exchangeHeader, String keyHeader) {
+        var exchange = properties.text(exchangeHeader);
+        var key = properties.text(keyHeader);
+        return exchange == null || exchange.isEmpty() || key == null ? null : new Route(exchange, key);
     }
 }
