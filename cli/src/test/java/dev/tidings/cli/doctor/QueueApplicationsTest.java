@@ -177,6 +177,24 @@ class QueueApplicationsTest {
     }
 
     @Test
+    void a_plug_in_without_statistics_is_a_warning() {
+        var disable = "application:set_env(rabbitmq_management, disable_management_stats, %s).";
+        node.ctl("eval", disable.formatted(true));
+        try {
+            var outcome = doctor();
+
+            assertThat(outcome.findings("management-unreachable")).isEmpty();
+            assertThat(outcome.findings("consumers-unchecked"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("warning")
+                    .contains("statistics");
+        } finally {
+            node.ctl("eval", disable.formatted(false));
+        }
+    }
+
+    @Test
     void an_unreachable_plug_in_is_an_error() {
         var outcome = Operator.withoutEnvironment()
                 .with("TIDINGS_BROKER_URI", node.uri().toString())

@@ -27,6 +27,11 @@ public final class ManagementPlugin {
         this.access = access;
     }
 
+    /** Returns whether the plug-in collects statistics. Without them, it refuses to list consumers. */
+    public boolean hasStatistics() throws UnreachableException {
+        return !ask("/api/overview").path("disable_stats").asBoolean(false);
+    }
+
     public JsonNode connections() throws UnreachableException {
         return ask("/api/connections");
     }

@@ -52,10 +52,19 @@ final class QueueApplications implements Check {
     @Override
     public List<Finding> look() {
         try {
-            return judge();
+            return management.hasStatistics() ? judge() : List.of(unchecked());
         } catch (UnreachableException e) {
             return List.of(Finding.error("management-unreachable", about(), e.reason(), e.remedy()));
         }
+    }
+
+    private Finding unchecked() {
+        return Finding.warning(
+                "consumers-unchecked",
+                about(),
+                "the statistics are off, so the doctor cannot see whether applications share a queue",
+                "Set management.disable_stats and management_agent.disable_metrics_collector to false, or see"
+                        + " rabbitmqctl list_consumers.");
     }
 
     private List<Finding> judge() throws UnreachableException {
