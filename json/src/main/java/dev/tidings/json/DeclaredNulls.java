@@ -28,6 +28,9 @@ import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 /** Null rules for Jackson: a component of a record may be null or missing only if its declaration says so. */
 final class DeclaredNulls extends NopAnnotationIntrospector {
 
+    /** Some annotations of this name, such as that of JetBrains, are not visible at run time. */
+    static final String IMPORT = " (import org.jspecify.annotations.Nullable)";
+
     private static final long serialVersionUID = 1;
 
     private static final Set<Class<?>> OPTIONALS =
@@ -54,7 +57,7 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
         return new RefusesNull(
                 OPTIONALS.contains(component.getType())
                         ? "is null, but would be read back as empty. Use Optional.empty()"
-                        : "is null, and no reader would accept it. Allow null with @Nullable");
+                        : "is null, and no reader would accept it. Allow null with @Nullable" + IMPORT);
     }
 
     static boolean refusesNullElements(AnnotatedMember member) {

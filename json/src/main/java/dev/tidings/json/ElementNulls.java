@@ -60,7 +60,9 @@ final class ElementNulls extends ValueSerializerModifier {
                 throws Exception {
             if (refusesNulls && hasNull(get(data)))
                 throw new InvalidDataException(
-                        json, "contains null, and no reader would accept it. Allow null with @Nullable at the element");
+                        json,
+                        "contains null, and no reader would accept it. Allow null with @Nullable at the element"
+                                + DeclaredNulls.IMPORT);
             super.serializeAsProperty(data, generator == null ? json : generator.apply(json), context);
         }
 
