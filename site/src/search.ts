@@ -10,7 +10,7 @@ export const search: DefaultTheme.LocalSearchOptions = {
       // People type whole questions. So this drops small words, and the usual endings.
       processTerm: (term) => {
         const word = term.toLowerCase()
-        if (/^(an?|and|are|can|do|does|for|how|i|in|is|it|my|of|on|s|the|to|what|when|which|why|with)$/.test(word)) return null
+        if (/^(an?|and|are|avoid|can|do|does|for|how|i|in|is|it|my|of|on|per|s|the|to|what|when|which|why|with)$/.test(word)) return null
         return word.replace(/(?<=\w{3})ie[sd]$/, 'y').replace(/(?<=\w{3})(ing|ed|es|e|(?<!s)s)$/, '')
       }
     },

@@ -91,9 +91,10 @@ class ReadmeExampleTest {
 
         private final UserRepository users;
         private final Publisher publisher;
-        private final Mails mails = new Mails();
+        private final AccountRepository accounts;
 
-        WithSpring(UserRepository users, Publisher publisher) {
+        WithSpring(UserRepository users, Publisher publisher, AccountRepository accounts) {
+            this.accounts = accounts;
             this.users = users;
             this.publisher = publisher;
         }
@@ -105,15 +106,19 @@ class ReadmeExampleTest {
             publisher.publish(new UserCreated(user.id(), user.email(), user.name()));
         }
 
-        @Subscribe(queue = "email.user.created.queue")
-        void welcome(UserCreated user) {
-            mails.welcome(user);
+        @Subscribe(queue = "billing.users.queue")
+        void openAccount(UserCreated user) {
+            accounts.insert(user.userId());
         }
         // end
     }
 
     private interface UserRepository {
         void insert(User user);
+    }
+
+    private interface AccountRepository {
+        void insert(UUID userId);
     }
 
     private record User(UUID id, String email, String name) {}

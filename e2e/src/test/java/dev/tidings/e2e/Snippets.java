@@ -29,7 +29,8 @@ final class Snippets {
     }
 
     private static String withImports(String region, String source) {
-        var code = region.stripIndent().strip();
+        // A class that is nested in its test is a file of its own for the reader.
+        var code = region.stripIndent().strip().replaceAll("(?m)^static class ", "class ");
         if (code.startsWith("import ")) return code;
         var imports = IMPORT.matcher(source)
                 .results()

@@ -9,7 +9,8 @@ record Page(Findings findings, Figures figures) {
         <!doctype html>
         <html lang="en"><head><meta charset="utf-8"><title>Tidings: torture</title><style>
         body { font: 15px/1.5 system-ui, sans-serif; max-width: 70em; margin: 2em auto; padding: 0 1em; color: #222; }
-        table { border-collapse: collapse; margin: 1em 0; } td, th { padding: .2em .8em; text-align: right; }
+        table { border-collapse: collapse; margin: 1em 0; display: block; overflow-x: auto; }
+        td, th { padding: .2em .8em; text-align: right; }
         td:first-child, th:first-child { text-align: left; } tr { border-bottom: 1px solid #ddd; }
         .good { color: #17692b; } .bad { color: #a3161b; } svg { width: 100%; height: auto; }
         </style></head><body>

@@ -30,11 +30,17 @@ public class WelcomeApplication {
     public static void main(String[] args) {
         var broker = EmbeddedBroker.at(Path.of("data", "broker")).start();
         var database = EmbeddedDatabase.at(Path.of("data", "database")).start();
-        SpringApplication.getShutdownHandlers().add(() -> {
+        Runnable stop = () -> {
             database.close();
             broker.close();
-        });
-        SpringApplication.run(WelcomeApplication.class, settings(broker, database));
+        };
+        SpringApplication.getShutdownHandlers().add(stop);
+        try {
+            SpringApplication.run(WelcomeApplication.class, settings(broker, database));
+        } catch (RuntimeException e) {
+            stop.run();
+            throw e;
+        }
     }
 
     static String[] settings(EmbeddedBroker broker, EmbeddedDatabase database) {
