@@ -1,13 +1,16 @@
 package dev.tidings.benchmarks.service;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 
 /** The business rows, which all contenders change with the same code in Spring's transaction. Thread-safe. */
-public final class Books {
+public final class Books implements TransactionExecutionListener {
 
     public static final int ACCOUNTS = 10_000;
 
@@ -19,6 +22,9 @@ public final class Books {
 
     private static final String SEND = "update " + SENT + " set deposits = deposits + 1 where account = ?";
     private static final String RECEIVE = "update " + RECEIVED + " set deposits = deposits + 1 where account = ?";
+
+    /** Due times in the thread's transaction. A synchronization for each message would end a batch of Tidings. */
+    private static final ThreadLocal<List<Long>> UNCOMMITTED = ThreadLocal.withInitial(ArrayList::new);
 
     private final JdbcTemplate jdbc;
     private final LongConsumer effects;
@@ -48,11 +54,17 @@ public final class Books {
 
     void receive(UUID account, long dueAt) {
         jdbc.update(RECEIVE, account);
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCommit() {
-                effects.accept(dueAt);
-            }
-        });
+        UNCOMMITTED.get().add(dueAt);
+    }
+
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+        if (failure == null) UNCOMMITTED.get().forEach(effects::accept);
+        UNCOMMITTED.remove();
+    }
+
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+        UNCOMMITTED.remove();
     }
 }
