@@ -102,7 +102,8 @@ class DeclaredTopologyTest {
             var channel = connection.createChannel();
             return proxy(Channel.class, (same, called, given) -> {
                 if (called.getName().equals("queueDeclarePassive")) return channel.exchangeDeclarePassive("");
-                channel.abort(); // the only other call closes it
+                if (!called.getName().equals("close")) return called.invoke(channel, given);
+                channel.abort();
                 return null;
             });
         });

@@ -28,6 +28,7 @@ class UnlistedConnectionsTest {
                 "/api/consumers/",
                 "[{'queue':{'name':'mails.queue'},'channel_details':{'connection_name':'one'}},"
                         + "{'queue':{'name':'mails.queue'},'channel_details':{'connection_name':'new'}}]");
+        answers(management, "/api/overview", "{'disable_stats':false}");
         management.start();
         try {
             var address = "http://127.0.0.1:" + management.getAddress().getPort();
