@@ -34,7 +34,8 @@ final class ScriptCheckout {
         machine = directory.toRealPath().resolve("a machine");
         root = machine.resolve("checkout");
         caller = Files.createDirectories(machine.resolve("caller"));
-        for (var name : List.of("tidings", "scripts/tools.sh", "scripts/tests.sh", "scripts/checks.sh"))
+        for (var name :
+                List.of("tidings", "scripts/tools.sh", "scripts/tests.sh", "scripts/checks.sh", "scripts/site.sh"))
             write("checkout/" + name, Files.readString(Path.of("..", name)));
         var servers = Files.readString(Path.of("../scripts/servers.sh"));
         write("checkout/scripts/servers.sh", servers.replace("/usr/", "\"$HOME\"/usr/"));
