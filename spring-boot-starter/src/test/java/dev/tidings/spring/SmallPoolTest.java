@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -51,7 +52,8 @@ class SmallPoolTest {
     @Test
     void boot_still_finds_the_pool_for_its_metrics() {
         database.under(harbour.application(), POOL).run(context -> {
-            var pool = requireNonNull(context.getBean(DataSourcePoolMetadataProvider.class)
+            var providers = context.getBeansOfType(DataSourcePoolMetadataProvider.class);
+            var pool = requireNonNull(new CompositeDataSourcePoolMetadataProvider(providers.values())
                     .getDataSourcePoolMetadata(context.getBean(DataSource.class)));
 
             assertThat(pool.getMax()).isEqualTo(POOL);
