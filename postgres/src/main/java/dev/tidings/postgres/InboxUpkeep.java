@@ -65,16 +65,22 @@ final class InboxUpkeep {
 
     private static final String ADD_DAY = "select {schema}.inbox_add_day(?, ?)";
 
+    /** A new partition takes over the rows of its day while all inserts wait. A busy day therefore stays where it is. */
+    private static final String HAS_MANY_ROWS =
+            "select from {schema}.inbox_rest where handled_at >= ? order by handled_at offset 10000 limit 1";
+
     private static final String TODAY = "select (clock_timestamp() at time zone 'UTC')::date";
 
     private final Database database;
     private final Schema schema;
+    private final boolean changesPartitions;
     private final LockWait making = new LockWait();
     private final LockWait dropping = new LockWait();
 
-    InboxUpkeep(Database database, Schema schema) {
+    InboxUpkeep(Database database, Schema schema, boolean changesPartitions) {
         this.database = database;
         this.schema = schema;
+        this.changesPartitions = changesPartitions;
     }
 
     /**
@@ -105,7 +111,8 @@ final class InboxUpkeep {
     }
 
     private void addDay(LocalDate day) throws SQLException {
-        if (database.call(connection -> exists(connection, day))) return;
+        if (!changesPartitions || database.call(connection -> exists(connection, day) || hasManyRows(connection, day)))
+            return;
         alone(connection -> change(connection, ADD_DAY, day, making, "add the partition for " + day));
     }
 
@@ -118,6 +125,16 @@ final class InboxUpkeep {
         }
     }
 
+    private boolean hasManyRows(Connection connection, LocalDate day) throws SQLException {
+        try (var statement = connection.prepareStatement(schema.in(HAS_MANY_ROWS))) {
+            PostgresOutbox.setTime(
+                    statement, 1, day.atStartOfDay(ZoneOffset.UTC).toInstant());
+            try (var row = statement.executeQuery()) {
+                return row.next();
+            }
+        }
+    }
+
     private void forget(Instant before, Duration retention) throws SQLException {
         // Whole days only: the rest of this day is still needed.
         var day = before.atOffset(ZoneOffset.UTC).toLocalDate().atStartOfDay().toInstant(ZoneOffset.UTC);
@@ -125,7 +142,7 @@ final class InboxUpkeep {
         alone(connection -> over.addAll(over(connection, day)));
         forgetRest(retention);
         for (var name : over) {
-            if (!dropping.isOver()) return;
+            if (!changesPartitions || !dropping.isOver()) return;
             alone(connection -> change(connection, DROP_DAY, name, dropping, "drop " + name));
         }
     }

@@ -50,9 +50,9 @@ final class PostgresInbox implements Inbox {
     private final String add;
     private final String addAll;
 
-    PostgresInbox(Database database, Schema schema) {
+    PostgresInbox(Database database, Schema schema, boolean changesPartitions) {
         this.database = database;
-        this.upkeep = new InboxUpkeep(database, schema);
+        this.upkeep = new InboxUpkeep(database, schema, changesPartitions);
         this.look = schema.in(LOOK);
         this.lookForAll = schema.in(LOOK_FOR_ALL);
         this.add = schema.in(ADD);

@@ -50,6 +50,7 @@ public final class PostgresStore implements Store {
     private final DataSource dataSource;
     private final @Nullable DataSource listening;
     private final Schema schema;
+    private final boolean changesPartitions;
     private final Database database;
     private final Sequences sequences;
     private final OutboxParts outbox;
@@ -73,10 +74,12 @@ public final class PostgresStore implements Store {
     private final Retention retention;
     private final Recurrences recurrences;
 
-    private PostgresStore(DataSource dataSource, @Nullable DataSource listening, Schema schema) {
+    private PostgresStore(
+            DataSource dataSource, @Nullable DataSource listening, Schema schema, boolean changesPartitions) {
         this.dataSource = requireNonNull(dataSource, "dataSource");
         this.listening = listening;
         this.schema = schema;
+        this.changesPartitions = changesPartitions;
         this.database = new Database(dataSource);
         this.sequences = new Sequences(schema);
         var bounded = new BoundedCalls(database);
@@ -88,7 +91,7 @@ public final class PostgresStore implements Store {
                 new PostgresOutboxRecords(database, schema, sequences),
                 new PostgresSignal(
                         database, listening == null ? null : new Database(listening), schema, Environment.system()));
-        this.inbox = bounded.repeatable(Inbox.class, new PostgresInbox(database, schema));
+        this.inbox = bounded.repeatable(Inbox.class, new PostgresInbox(database, schema, changesPartitions));
         this.unhandled = new Unhandled(
                 new PostgresUnhandled(database, schema, sequences),
                 bounded.quick(Returns.class, new PostgresReturns(database, schema)));
@@ -122,7 +125,7 @@ public final class PostgresStore implements Store {
      * @throws dev.tidings.ConfigurationException if the name is not valid
      */
     public static PostgresStore of(DataSource dataSource, String schema) {
-        return new PostgresStore(dataSource, null, new Schema(schema));
+        return new PostgresStore(dataSource, null, new Schema(schema), true);
     }
 
     /**
@@ -135,7 +138,15 @@ public final class PostgresStore implements Store {
      *     relay runs
      */
     public PostgresStore listeningOn(DataSource direct) {
-        return new PostgresStore(dataSource, requireNonNull(direct, "direct"), schema);
+        return new PostgresStore(dataSource, requireNonNull(direct, "direct"), schema, changesPartitions);
+    }
+
+    /**
+     * Returns the same store, but it neither creates nor drops the daily partitions of the inbox. For times in which the
+     * database allows no DDL, such as a blue/green upgrade. Duplicates are still detected.
+     */
+    public PostgresStore withFrozenPartitions() {
+        return new PostgresStore(dataSource, listening, schema, false);
     }
 
     /**

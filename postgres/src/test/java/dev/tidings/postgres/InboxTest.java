@@ -60,6 +60,35 @@ class InboxTest {
     }
 
     @Test
+    void frozen_partitions_stay_as_they_are_and_duplicates_are_detected() throws Exception {
+        var inbox = PostgresStore.of(world.dataSource(), world.schema())
+                .withFrozenPartitions()
+                .inbox();
+        world.execute("select {schema}.inbox_add_day('2026-01-01')");
+        var today = List.of(key("m1", Instant.now()));
+
+        inbox.keep(Map.of("fast", Instant.now()), WEEK);
+
+        assertThat(days(world.schema())).containsExactly("inbox_20260101");
+        try (var connection = world.dataSource().getConnection()) {
+            assertThat(inbox.add(connection, today)).isTrue();
+            assertThat(inbox.add(connection, today)).isFalse();
+            world.store().inbox().keep(Map.of(), WEEK);
+            assertThat(inbox.add(connection, today)).isFalse();
+        }
+    }
+
+    @Test
+    void the_rows_of_a_busy_day_are_not_moved_while_inserts_wait() throws Exception {
+        world.execute("insert into {schema}.inbox select 'q', '/s', n::text, now() from generate_series(1, 10001) n");
+
+        world.store().inbox().keep(Map.of(), WEEK);
+
+        assertThat(world.count("select count(*) from {schema}.inbox_rest")).isEqualTo(10_001);
+        assertThat(partitions()).isGreaterThanOrEqualTo(InboxUpkeep.DAYS_AHEAD);
+    }
+
+    @Test
     void each_schema_drops_only_its_own_days() throws Exception {
         var other = world.schema() + "_other";
         world.execute(Migrations.script(other));
