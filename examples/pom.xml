@@ -72,6 +72,7 @@
         <module>plain-java</module>
         <module>spring-jpa</module>
         <module>beside-spring-amqp</module>
+        <module>own-classes</module>
         <module>saga</module>
         <module>event-store</module>
       </modules>

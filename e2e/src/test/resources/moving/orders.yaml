@@ -1,5 +1,10 @@
 tidings:
+  events:
+    - { type: com.acme.Customer, name: customer.created, exchange: customers }
+    - { type: com.acme.Order, name: order.placed, exchange: orders, routing-key: placed }
+    - { type: com.acme.Gift, name: order.gift-added, exchange: orders, routing-key: gift }
   broker:
+    priority: 0
     existing-queues: orders.customers, orders.customers.dlq
     existing-exchanges: customers, orders, billing
   subscriptions:

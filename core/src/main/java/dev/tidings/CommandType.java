@@ -25,8 +25,8 @@ public @interface CommandType {
      */
     String version() default "";
 
-    /** The exchange. Default for {@code inventory.reserve}: {@code inventory.commands}. */
-    String exchange() default "";
+    /** The exchange, as in {@link EventType#exchange()}. Default for {@code inventory.reserve}: {@code inventory.commands}. */
+    String exchange() default "(by name)";
 
     /** The routing key. Default: the name. */
     String routingKey() default "";

@@ -29,10 +29,18 @@ public @interface EventType {
      */
     String version() default "";
 
-    /** The exchange. Default for {@code user.created}: {@code user.events}. */
-    String exchange() default "";
+    /**
+     * The exchange. Default for {@code user.created}: {@code user.events}. An empty exchange with a routing key sends
+     * straight to the queue of that name; the event then requires this queue. In Spring, exchange and routing key may
+     * have <code>${placeholders}</code>.
+     */
+    String exchange() default "(by name)";
 
-    /** The routing key. Default: the name. */
+    /**
+     * The routing key. Default: the name. With a pattern such as {@code order.*}, give each message
+     * {@linkplain PublishOptions#routingKey(String) its own key}. Subscribers bind the pattern, or
+     * {@linkplain Subscription#routingKeys a part of it}.
+     */
     String routingKey() default "";
 
     /** Whether the event needs a subscriber. Default: it does not. */

@@ -49,8 +49,23 @@ public sealed interface Message<T> permits CloudEvent {
     /** Returns further CloudEvents attributes, including the trace context. */
     Map<String, String> extensions();
 
-    /** Returns the data, a record of the application. */
+    /** Returns the data: a record of the application, or an object of an {@link EventClass}. */
     T data();
+
+    /** Returns a message with the same attributes and other data. */
+    default <D> Message<D> withData(D data) {
+        return new CloudEvent<>(
+                id(),
+                source(),
+                type(),
+                time(),
+                subject(),
+                dataschema(),
+                correlationId(),
+                causationId(),
+                extensions(),
+                data);
+    }
 
     /** Returns the correlation for messages that this one causes. */
     default Correlation correlation() {

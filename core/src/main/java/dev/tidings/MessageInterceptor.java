@@ -11,6 +11,7 @@ public interface MessageInterceptor {
      * or sent as a reply, and for each event that is appended to the event store. An appended event keeps only the
      * propagated extensions. An exception reaches the publisher, and nothing is published.
      *
+     * @param data an {@link EventClass.Carrier} if the event is no record
      * @param options with the extensions that the message inherits
      * @return these options, or options derived from them
      */

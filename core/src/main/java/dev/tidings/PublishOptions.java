@@ -1,5 +1,7 @@
 package dev.tidings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,25 +10,28 @@ import org.jspecify.annotations.Nullable;
 /** Options for publishing one message. Immutable: each setter returns new options. */
 public final class PublishOptions {
 
-    private static final PublishOptions NONE = new PublishOptions(null, null, null, null, Map.of());
+    private static final PublishOptions NONE = new PublishOptions(null, null, null, null, Map.of(), null);
 
     private final @Nullable String id;
     private final @Nullable Instant time;
     private final @Nullable String subject;
     private final @Nullable Correlation correlation;
     private final Map<String, String> extensions;
+    private final @Nullable String routingKey;
 
     private PublishOptions(
             @Nullable String id,
             @Nullable Instant time,
             @Nullable String subject,
             @Nullable Correlation correlation,
-            Map<String, String> extensions) {
+            Map<String, String> extensions,
+            @Nullable String routingKey) {
         this.id = id;
         this.time = time;
         this.subject = subject;
         this.correlation = correlation;
         this.extensions = Map.copyOf(extensions);
+        this.routingKey = routingKey;
     }
 
     /** Returns the default options. */
@@ -41,7 +46,7 @@ public final class PublishOptions {
     public PublishOptions id(String id) {
         if (!Correlation.isValidId(id))
             throw new IllegalArgumentException("an id is 1 to 255 visible ASCII characters");
-        return new PublishOptions(id, time, subject, correlation, extensions);
+        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
     }
 
     /**
@@ -49,17 +54,17 @@ public final class PublishOptions {
      * {@linkplain Tidings.Builder#inboxRetention(java.time.Duration) retention} becomes a dead letter there.
      */
     public PublishOptions time(Instant time) {
-        return new PublishOptions(id, time, subject, correlation, extensions);
+        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
     }
 
     /** Sets the subject. Default: the component with {@link Subject}. */
     public PublishOptions subject(String subject) {
-        return new PublishOptions(id, time, subject, correlation, extensions);
+        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
     }
 
     /** Sets the correlation. Default: the correlation of the transaction, or a new business transaction. */
     public PublishOptions correlation(Correlation correlation) {
-        return new PublishOptions(id, time, subject, correlation, extensions);
+        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
     }
 
     /**
@@ -72,7 +77,24 @@ public final class PublishOptions {
         requireExtensionName(name);
         var more = new HashMap<>(extensions);
         more.put(name, value);
-        return new PublishOptions(id, time, subject, correlation, more);
+        return new PublishOptions(id, time, subject, correlation, more, routingKey);
+    }
+
+    /**
+     * Sets the routing key, such as {@code order.eu}. It must match the {@linkplain EventType#routingKey() pattern of the
+     * type}, such as {@code order.*}, because subscribers bind that. Default: the type's routing key.
+     *
+     * @param routingKey at most 255 bytes, without control characters
+     */
+    public PublishOptions routingKey(String routingKey) {
+        if (routingKey.getBytes(UTF_8).length > 255 || !(routingKey.isEmpty() || AttributeRules.isSubject(routingKey)))
+            throw new IllegalArgumentException("a routing key is at most 255 bytes, without control characters");
+        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
+    }
+
+    /** Returns the routing key, or null for the default. */
+    public @Nullable String routingKey() {
+        return routingKey;
     }
 
     /** Returns the id, or null for the default. */

@@ -1,6 +1,8 @@
 package dev.tidings;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A publisher of events and commands. It publishes at least once. Messages with the same subject stay in order if one
@@ -31,6 +33,16 @@ public interface Publisher {
     /** Publishes an event with options. */
     <T extends Record> Message<T> publish(T event, PublishOptions options);
 
+    /** Publishes an object of an {@link EventClass}. */
+    default <T> Message<T> publish(T event) {
+        return publish(event, PublishOptions.none());
+    }
+
+    /** Publishes an object of an {@link EventClass} with options. */
+    default <T> Message<T> publish(T event, PublishOptions options) {
+        return publish(EventClass.Carrier.wrap(event), options).withData(event);
+    }
+
     /** Publishes events in order, as one batch. This is faster than one call for each event. */
     default <T extends Record> List<Message<T>> publishAll(List<T> events) {
         return publishAll(events, PublishOptions.none());
@@ -44,6 +56,20 @@ public interface Publisher {
      * @throws UnconfirmedException if some of the messages may have been published
      */
     <T extends Record> List<Message<T>> publishAll(List<T> events, PublishOptions options);
+
+    /** Publishes objects of an {@link EventClass} in order, as one batch. */
+    default <T> List<Message<T>> publishAll(Collection<T> events) {
+        return publishAll(events, PublishOptions.none());
+    }
+
+    /** Publishes objects of an {@link EventClass}, as {@link #publishAll(List, PublishOptions)} does. */
+    default <T> List<Message<T>> publishAll(Collection<T> events, PublishOptions options) {
+        var given = List.copyOf(events);
+        var sent = publishAll(given.stream().map(EventClass.Carrier::wrap).toList(), options);
+        return IntStream.range(0, sent.size())
+                .mapToObj(i -> sent.get(i).withData(given.get(i)))
+                .toList();
+    }
 
     /** Sends a command to its owner. The owner must have started at least once, so that its queue exists. */
     default <C extends Record & Command<?>> Message<C> send(C command) {

@@ -31,11 +31,23 @@ public interface Subscription {
     /**
      * Adds a handler for a type of message.
      *
-     * @param type a record with {@link dev.tidings.EventType}, or a sealed interface of such records, which all go to
-     *     this handler
+     * @param type a record with {@link dev.tidings.EventType}, the class of an {@link EventClass}, or a sealed interface
+     *     of such types, which all go to this handler
      * @throws ConfigurationException if the type already has a handler here
      */
     <T> Subscription on(Class<T> type, MessageHandler<? super T> handler);
+
+    /**
+     * Binds the queue with these keys or patterns for a type, instead of the type's own routing key. For a type whose
+     * messages have {@linkplain PublishOptions#routingKey(String) different keys}. Tidings never removes an earlier
+     * binding from the broker.
+     *
+     * @param type has a handler here
+     * @param keys each must be able to match the type's pattern, as {@code order.eu} matches {@code order.*}
+     */
+    default Subscription routingKeys(Class<?> type, String... keys) {
+        return QueueSubscription.from(this).routingKeys(type, keys);
+    }
 
     /**
      * Adds a handler for all messages of an exchange whose routing key matches a pattern, as for an audit log. It gets
@@ -156,13 +168,23 @@ public interface Subscription {
      * CloudEvent then counts as bare. Needs {@link #idFrom} or {@link #atLeastOnce}.
      *
      * <p>The time of a bare message is its AMQP timestamp. Without one, a duplicate that comes after the inbox's
-     * retention takes effect again. The queues of sagas do not read bare messages.
+     * retention takes effect again. A saga reads a bare message only if its header {@code __TypeId__} names the
+     * {@link EventClass} that starts the saga.
      *
      * @param place holds the name of a type, or the value that the type declares for this place: its routing key, or a
      *     header of {@link BinaryMode} with the name of the header or field. Any other value is an unknown type
      */
     default Subscription typeFrom(Place place) {
         return QueueSubscription.from(this).typeFrom(place);
+    }
+
+    /**
+     * Lets {@link #typeFrom} and {@link #idFrom} win over {@code cloudEvents_*} headers. For a publisher that copies the
+     * headers of a received message to its own, as a {@code Function} of Spring Cloud Stream does. The subscription then
+     * ignores these headers in all messages, also in those of Tidings.
+     */
+    default Subscription alwaysBare() {
+        return QueueSubscription.from(this).alwaysBare();
     }
 
     /**

@@ -14,12 +14,14 @@ import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.publish.JoinedConnection;
+import dev.tidings.internal.text.Placeholders;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -293,6 +296,8 @@ public final class Tidings implements AutoCloseable {
         private Duration startTimeout = Duration.ofSeconds(5);
         private Duration drainTimeout = Duration.ofSeconds(20);
         private boolean failFast;
+        private UnaryOperator<String> placeholders = UnaryOperator.identity();
+        private final List<EventClass<?>> eventClasses = new ArrayList<>();
         private final Set<Class<?>> types = new LinkedHashSet<>();
         private final Map<String, QueueSubscription> subscriptions = new LinkedHashMap<>();
         private final List<Saga<?>> sagas = new ArrayList<>();
@@ -365,6 +370,21 @@ public final class Tidings implements AutoCloseable {
          */
         public Builder types(Collection<? extends Class<?>> types) {
             this.types.addAll(types);
+            return this;
+        }
+
+        /** Declares a class as an event, which the application can then publish and handle. */
+        public Builder event(EventClass<?> declaration) {
+            eventClasses.add(declaration);
+            return this;
+        }
+
+        /**
+         * Sets the function that resolves <code>${placeholders}</code> in the exchanges, routing keys and headers of
+         * message types. Default: none, and a placeholder is an error.
+         */
+        public Builder placeholders(UnaryOperator<String> placeholders) {
+            this.placeholders = placeholders;
             return this;
         }
 
@@ -555,14 +575,20 @@ public final class Tidings implements AutoCloseable {
          * @throws ConfigurationException if a part is missing or does not fit the others; the text says which
          */
         public Tidings build() {
+            var declared = MessageTypes.declaring(eventClasses, Placeholders.requiringAll(placeholders));
             var ports = new Blueprint.Ports(
-                    required("broker", broker), required("format", format), store, transactions, environment);
+                    required("broker", broker), formatFor(declared), store, transactions, environment);
             var application = new Blueprint.Application(
-                    required("source", source), types, subscriptions.values(), sagas, projections, recurring);
+                    required("source", source), declared, types, subscriptions.values(), sagas, projections, recurring);
             var observers = new Blueprint.Observers(listeners, tracing, interception, recordHistory, contracts);
             var settings = new Blueprint.Settings(
                     relay, inboxRetention, retention, limits, masterKeys, startTimeout, drainTimeout, failFast);
             return new Tidings(new Blueprint(ports, application, observers, settings));
+        }
+
+        private MessageFormat formatFor(MessageTypes declared) {
+            var given = required("format", format);
+            return eventClasses.isEmpty() ? given : given.mapping(declared);
         }
 
         private static <T> T required(String name, @Nullable T value) {

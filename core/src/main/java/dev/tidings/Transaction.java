@@ -67,6 +67,28 @@ public interface Transaction extends Publisher {
      */
     <T extends Record> ScheduledMessage<T> schedule(Duration delay, T event, PublishOptions options);
 
+    /** Schedules an object of an {@link EventClass}. */
+    default <T> ScheduledMessage<T> schedule(Instant due, T event) {
+        return schedule(due, event, PublishOptions.none());
+    }
+
+    /** Schedules an object of an {@link EventClass} with options. */
+    default <T> ScheduledMessage<T> schedule(Instant due, T event, PublishOptions options) {
+        var scheduled = schedule(due, EventClass.Carrier.wrap(event), options);
+        return new ScheduledMessage<>(scheduled.message().withData(event), scheduled.due());
+    }
+
+    /** Schedules an object of an {@link EventClass}. */
+    default <T> ScheduledMessage<T> schedule(Duration delay, T event) {
+        return schedule(delay, event, PublishOptions.none());
+    }
+
+    /** Schedules an object of an {@link EventClass} with options. */
+    default <T> ScheduledMessage<T> schedule(Duration delay, T event, PublishOptions options) {
+        var scheduled = schedule(delay, EventClass.Carrier.wrap(event), options);
+        return new ScheduledMessage<>(scheduled.message().withData(event), scheduled.due());
+    }
+
     /**
      * Cancels a scheduled message of this application. If the transaction rolls back, the message stays scheduled.
      *

@@ -73,7 +73,7 @@ public final class AsyncApi {
     /** Returns the channel. A reply has no address, because it goes to the queue that its command names. */
     private static ObjectNode channel(Contract contract) {
         var channel = JSON.createObjectNode();
-        if (contract.exchange().isEmpty()) channel.putNull("address");
+        if (contract.kind().equals("reply")) channel.putNull("address");
         else channel.put("address", contract.routingKey());
         channel.putObject("messages")
                 .putObject(contract.type())

@@ -1,6 +1,8 @@
 package dev.tidings.contracts;
 
 import dev.tidings.contracts.Shape.Described;
+import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.internal.text.Placeholders;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
@@ -42,6 +44,9 @@ public record Contract(
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
+    /** Stands for the data of an event class, which only its own mapper knows. */
+    private record AnyObject() {}
+
     public Contract {
         acknowledged = List.copyOf(acknowledged);
     }
@@ -64,7 +69,10 @@ public record Contract(
                 type.routingKey(),
                 SubjectName.of(type.dataClass(), mapper),
                 type.mustRoute(),
-                BinaryForm.addedTo(SchemaJson.write(ShapeReader.read(type.dataClass(), mapper)), type),
+                BinaryForm.addedTo(
+                        SchemaJson.write(
+                                ShapeReader.read(type.isEventClass() ? AnyObject.class : type.dataClass(), mapper)),
+                        type),
                 List.of());
     }
 
@@ -133,7 +141,11 @@ public record Contract(
 
     /** Returns whether a subscriber with this contract gets the messages of the other. */
     boolean takesSameWayAs(Contract other) {
-        return kind.equals(other.kind) && exchange.equals(other.exchange) && routingKey.equals(other.routingKey);
+        // The value of a placeholder is unknown in a contract file.
+        return kind.equals(other.kind)
+                && (exchange.equals(other.exchange) || Placeholders.areIn(exchange + other.exchange))
+                && (new KeyPattern(routingKey).overlaps(other.routingKey)
+                        || Placeholders.areIn(routingKey + other.routingKey));
     }
 
     Contract acknowledging(List<String> decided) {

@@ -61,7 +61,8 @@ public final class ContractPage {
         line("<h2 id=\"%1$s\">%1$s <small>%2$s, %3$s</small></h2>"
                 .formatted(escaped(contract.type()), contract.kind(), contract.version()));
         var way = contract.exchange().isEmpty()
-                ? "goes to the queue that its command names"
+                ? "goes to the queue "
+                        + (contract.kind().equals("reply") ? "that its command names" : escaped(contract.routingKey()))
                 : "exchange <code>%s</code>, routing key <code>%s</code>"
                         .formatted(escaped(contract.exchange()), escaped(contract.routingKey()));
         var subject = contract.subject().isEmpty()

@@ -1,6 +1,8 @@
 package dev.tidings.spi;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.EventType;
+import dev.tidings.internal.records.RecordAdvice;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -123,6 +125,7 @@ final class ImmutableData {
 
     private ConfigurationException mutable(String type, String where) {
         return new ConfigurationException(dataClass.getName() + " is mutable: " + where + " is a " + type
-                + ". A message never changes; use records, values, java.time, or List, Set and Map of these.");
+                + ". A message never changes; use records, values, java.time, or List, Set and Map of these"
+                + (dataClass.isAnnotationPresent(EventType.class) ? RecordAdvice.orEventClass(dataClass) : "") + ".");
     }
 }

@@ -122,6 +122,17 @@ public interface MessageFormat {
     }
 
     /**
+     * Returns this format for an application with {@link dev.tidings.EventClass} declarations. The data of their
+     * messages is an object of {@link MessageType#javaClass()}.
+     *
+     * @throws ConfigurationException if this format supports only records
+     */
+    default MessageFormat mapping(MessageTypes eventClasses) {
+        throw new ConfigurationException(getClass().getName()
+                + " does not support an EventClass. Use records with @EventType, or another format.");
+    }
+
+    /**
      * Returns this format with a cipher for {@link dev.tidings.Personal} components. Without one, it refuses to write
      * them, and reads encrypted ones as erased.
      *

@@ -1,11 +1,13 @@
 package dev.tidings.spi;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.Subject;
-import java.lang.reflect.Method;
+import dev.tidings.EventClass;
+import dev.tidings.internal.text.KeyText;
 import java.net.URI;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A registered type of message: its name, record, contract and route. Immutable. */
@@ -14,35 +16,26 @@ public final class MessageType {
     private final String name;
     private final String version;
     private final Kind kind;
-    private final Class<? extends Record> dataClass;
-    private final String exchange;
-    private final String routingKey;
     private final URI dataschema;
-    private final boolean mustRoute;
-    private final @Nullable Method subjectAccessor;
-    private final @Nullable Map<String, String> binaryHeaders;
+    private final Route route;
+    private final Data data;
 
-    /** @param subjectAccessor reads the component with {@link Subject}; null if there is none */
-    MessageType(
-            String name,
-            String version,
-            Kind kind,
-            Class<? extends Record> dataClass,
+    /** @param headers null in structured mode */
+    record Route(
             String exchange,
-            String routingKey,
-            URI dataschema,
-            boolean mustRoute,
-            @Nullable Method subjectAccessor) {
+            String key,
+            boolean isRequired,
+            @Nullable Map<String, String> headers) {}
+
+    record Data(Class<?> type, boolean isEventClass, Function<Object, @Nullable Object> subject) {}
+
+    MessageType(String name, String version, Kind kind, Route route, Data data) {
         this.name = name;
         this.version = version;
         this.kind = kind;
-        this.dataClass = dataClass;
-        this.exchange = exchange;
-        this.routingKey = routingKey;
-        this.dataschema = dataschema;
-        this.mustRoute = mustRoute;
-        this.subjectAccessor = subjectAccessor;
-        this.binaryHeaders = DeclaredHeaders.of(dataClass);
+        this.dataschema = URI.create("urn:tidings:schema:" + TypeDeclaration.withoutMajor(name) + ":" + version);
+        this.route = route;
+        this.data = data;
     }
 
     /** The kinds of messages. */
@@ -81,24 +74,34 @@ public final class MessageType {
         return kind;
     }
 
-    /** Returns the application's record. */
+    /** Returns the application's record; for an {@link EventClass}, the class of its carrier. */
     public Class<? extends Record> dataClass() {
-        return dataClass;
+        return isEventClass() ? EventClass.Carrier.class : javaClass().asSubclass(Record.class);
     }
 
-    /** Returns the exchange; empty for a reply. */
+    /** Returns the class that handlers get: the record, or that of an {@link EventClass}. */
+    public Class<?> javaClass() {
+        return data.type();
+    }
+
+    /** Returns whether an {@link EventClass} declares the type. */
+    public boolean isEventClass() {
+        return data.isEventClass();
+    }
+
+    /** Returns the exchange; empty if messages go straight to a queue, as replies do. */
     public String exchange() {
-        return exchange;
+        return route.exchange();
     }
 
-    /** Returns whether queues are bound for it. Replies need no binding. */
+    /** Returns whether queues are bound for it. A type without an exchange needs no binding. */
     public boolean isBound() {
-        return kind != Kind.REPLY;
+        return !exchange().isEmpty();
     }
 
     /** Returns the routing key. A reply uses the name of its queue instead. */
     public String routingKey() {
-        return routingKey;
+        return route.key();
     }
 
     /** Returns the URI of the contract, which ends in the version. */
@@ -108,28 +111,26 @@ public final class MessageType {
 
     /** Returns whether each message needs a queue: commands, replies, and events that require a subscriber. */
     public boolean mustRoute() {
-        return mustRoute;
+        return route.isRequired();
     }
 
     /** Returns whether messages go out in {@linkplain dev.tidings.BinaryMode binary mode}. */
     public boolean isBinary() {
-        return binaryHeaders != null;
+        return route.headers() != null;
     }
 
     /** Returns the headers that {@link dev.tidings.BinaryMode} declares, by name. */
     public Map<String, String> headers() {
-        return binaryHeaders == null ? Map.of() : binaryHeaders;
+        return Objects.requireNonNullElse(route.headers(), Map.of());
     }
 
     /** Returns the subject of a message with this data, or null if its type has none. */
     public @Nullable String subjectOf(Record data) {
-        if (subjectAccessor == null) return null;
-        try {
-            Object subject = subjectAccessor.invoke(data);
-            if (subject instanceof Optional<?> optional) subject = optional.orElse(null);
-            return subject == null ? null : subject.toString();
-        } catch (ReflectiveOperationException e) {
-            throw new ConfigurationException("Cannot read the @Subject of " + dataClass.getName(), e);
-        }
+        Object subject = this.data.subject().apply(EventClass.Carrier.unwrap(data));
+        if (subject instanceof Optional<?> optional) subject = optional.orElse(null);
+        if (subject == null) return null;
+        var fault = isEventClass() ? KeyText.faultOf(subject) : null; // a record's is checked at the start
+        if (fault != null) throw new ConfigurationException(name + " has an unfit subject: " + fault + ".");
+        return subject.toString();
     }
 }

@@ -3,12 +3,17 @@ package dev.tidings.spi;
 import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.ConfigurationException;
+import dev.tidings.EventClass;
 import dev.tidings.EventType;
+import dev.tidings.ReplyType;
 import java.lang.reflect.ParameterizedType;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,14 +23,61 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageTypes {
 
-    private final Map<String, MessageType> byName;
-    private final Map<Class<?>, MessageType> byClass;
+    private static final MessageTypes NONE = declaring(List.of(), UnaryOperator.identity());
 
-    private MessageTypes(Map<String, MessageType> byName) {
-        this.byName = Map.copyOf(byName);
-        var classes = new LinkedHashMap<Class<?>, MessageType>();
-        byName.values().forEach(type -> classes.put(type.dataClass(), type));
-        this.byClass = Map.copyOf(classes);
+    private final Map<String, MessageType> byName;
+    private final Map<Class<?>, MessageType> byClass = new ConcurrentHashMap<>(); // gains subclasses of event classes
+    private final Map<Class<?>, MessageType> eventClasses;
+    private final UnaryOperator<String> placeholders;
+
+    private MessageTypes(
+            Collection<MessageType> types,
+            Map<Class<?>, MessageType> eventClasses,
+            UnaryOperator<String> placeholders) {
+        var names = new LinkedHashMap<String, MessageType>();
+        for (var type : types) {
+            var other = names.putIfAbsent(type.name(), type);
+            if (other != null && other.javaClass() != type.javaClass())
+                throw new ConfigurationException("Two classes declare the message type " + type.name() + ": "
+                        + other.javaClass().getName() + " and "
+                        + type.javaClass().getName()
+                        + ". Remove one, or rename it.");
+            byClass.putIfAbsent(type.javaClass(), type);
+        }
+        this.byName = Map.copyOf(names);
+        this.eventClasses = eventClasses;
+        this.placeholders = placeholders;
+    }
+
+    /**
+     * Returns the types of these declarations.
+     *
+     * @param placeholders resolves those in routes and headers, also for {@link #resolve}
+     * @throws ConfigurationException if a declaration is invalid, or a class has two
+     */
+    public static MessageTypes declaring(
+            Collection<? extends EventClass<?>> declarations, UnaryOperator<String> placeholders) {
+        var types = new LinkedHashMap<Class<?>, MessageType>();
+        for (var each : declarations)
+            if (types.put(each.type(), TypeDeclaration.read(each, placeholders)) != null)
+                throw new ConfigurationException(
+                        each.type().getName() + " has two EventClass declarations. Keep one."
+                                + " For several routing keys, declare a pattern such as order.*, and set the key of each message.");
+        return new MessageTypes(types.values(), types, placeholders);
+    }
+
+    /** Returns the types of other classes as {@link #of(Collection)} does, with the {@linkplain #declaring declarations} of these. */
+    public MessageTypes resolve(Collection<? extends Class<?>> classes) {
+        return new MessageTypes(classes.stream().flatMap(this::below).toList(), eventClasses, placeholders);
+    }
+
+    private Stream<MessageType> below(Class<?> root) {
+        var declared = eventClasses.get(root);
+        if (declared != null) return Stream.of(declared);
+        if (root.isSealed()
+                && (root.isInterface() || eventClasses.keySet().stream().anyMatch(root::isAssignableFrom)))
+            return Stream.of(root.getPermittedSubclasses()).flatMap(this::below);
+        return Stream.of(TypeDeclaration.read(root, placeholders));
     }
 
     /**
@@ -35,18 +87,7 @@ public final class MessageTypes {
      * @throws ConfigurationException if a class is not such a record, is mutable, or has an invalid or duplicate name
      */
     public static MessageTypes of(Collection<? extends Class<?>> classes) {
-        var byName = new LinkedHashMap<String, MessageType>();
-        for (var root : classes) {
-            for (var dataClass : TypeDeclaration.recordsOf(root)) {
-                var type = TypeDeclaration.read(dataClass);
-                var other = byName.putIfAbsent(type.name(), type);
-                if (other != null && other.dataClass() != dataClass)
-                    throw new ConfigurationException("Two classes declare the message type " + type.name() + ": "
-                            + other.dataClass().getName() + " and " + dataClass.getName()
-                            + ". Remove one, or rename it.");
-            }
-        }
-        return new MessageTypes(byName);
+        return NONE.resolve(classes);
     }
 
     public static MessageTypes of(Class<?>... classes) {
@@ -79,12 +120,48 @@ public final class MessageTypes {
      * @throws ConfigurationException if the class is not registered
      */
     public MessageType typeOf(Class<? extends Record> dataClass) {
-        var type = byClass.get(dataClass);
-        if (type == null)
-            throw new ConfigurationException(dataClass.getName()
-                    + " is not registered. Add it with Tidings.builder().types(" + dataClass.getSimpleName()
-                    + ".class); with Spring, put it below the application's package.");
+        var type = find(dataClass);
+        if (type == null) throw unregistered(dataClass);
         return type;
+    }
+
+    /**
+     * Returns the type under which an object is published.
+     *
+     * @throws ConfigurationException if its class is not registered
+     */
+    public MessageType typeOfData(Object data) {
+        var dataClass = EventClass.Carrier.unwrap(data).getClass();
+        var type = find(dataClass);
+        if (type == null) throw unregistered(dataClass);
+        return type;
+    }
+
+    private @Nullable MessageType find(Class<?> dataClass) {
+        var known = byClass.get(dataClass);
+        if (known != null) return known;
+        var above = all().stream()
+                .filter(each -> each.javaClass().isAssignableFrom(dataClass))
+                .toList();
+        for (var nearest : above) {
+            if (!above.stream().allMatch(each -> each.javaClass().isAssignableFrom(nearest.javaClass()))) continue;
+            UnmarkedClass.require(dataClass);
+            byClass.put(dataClass, nearest);
+            return nearest;
+        }
+        return null;
+    }
+
+    private static ConfigurationException unregistered(Class<?> dataClass) {
+        var name = dataClass.getSimpleName();
+        boolean isAnnotated =
+                Stream.of(EventType.class, CommandType.class, ReplyType.class).anyMatch(dataClass::isAnnotationPresent);
+        return new ConfigurationException(dataClass.getName() + " is not registered. "
+                + (isAnnotated
+                        ? "Add it with Tidings.builder().types(" + name
+                                + ".class); with Spring, put it below the application's package."
+                        : "Declare it with Tidings.builder().event(EventClass.of(" + name
+                                + ".class, name)); with Spring, in tidings.events."));
     }
 
     /** Returns all types, in no particular order. */

@@ -4,23 +4,23 @@ import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
+import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.ReplyType;
 import dev.tidings.Subject;
 import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.internal.text.KeyText;
+import dev.tidings.internal.text.Placeholders;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and checks the message type that a class declares. */
+/** Reads and checks the declaration of a message type: an annotation, or an {@link EventClass}. */
 final class TypeDeclaration {
 
     /** At least two segments, so that the first can name the exchange. */
@@ -34,11 +34,14 @@ final class TypeDeclaration {
     /** AMQP's short strings hold 255 bytes. The rest is for suffixes of queues and exchanges. */
     private static final int LONGEST_NAME = 200;
 
+    /** The default exchange of the annotations, which is no valid name. */
+    private static final String BY_NAME = "(by name)";
+
     /** Reads each class once, because a new accessor for the subject is slow at first. */
     private static final ClassValue<MessageType> READ = new ClassValue<>() {
         @Override
         protected MessageType computeValue(Class<?> dataClass) {
-            return of(dataClass).checked();
+            return of(dataClass).checked(dataOf(dataClass), UnaryOperator.identity());
         }
     };
 
@@ -46,71 +49,87 @@ final class TypeDeclaration {
     private final MessageType.Kind kind;
     private final String name;
     private final String version;
-    private final String exchange;
-    private final String routingKey;
-    private final boolean mustRoute;
+    private final MessageType.Route route;
 
     private TypeDeclaration(
-            Class<?> dataClass,
-            MessageType.Kind kind,
-            String name,
-            String version,
-            String exchange,
-            String routingKey,
-            boolean mustRoute) {
+            Class<?> dataClass, MessageType.Kind kind, String name, String version, MessageType.Route route) {
         this.dataClass = dataClass;
         this.kind = kind;
         this.name = name;
         this.version = version;
-        this.exchange = exchange;
-        this.routingKey = routingKey;
-        this.mustRoute = mustRoute;
+        this.route = route;
     }
 
-    /** Returns the class itself, or every record below a sealed interface. */
-    static List<Class<?>> recordsOf(Class<?> root) {
-        if (!root.isInterface() || !root.isSealed()) return List.of(root);
-        var records = new ArrayList<Class<?>>();
-        for (var permitted : root.getPermittedSubclasses()) records.addAll(recordsOf(permitted));
-        return records;
+    static MessageType read(Class<?> dataClass, UnaryOperator<String> placeholders) {
+        var type = READ.get(dataClass);
+        boolean isFixed = !Placeholders.areIn(type.exchange() + type.routingKey() + type.headers());
+        return isFixed ? type : of(dataClass).checked(dataOf(dataClass), placeholders);
     }
 
-    static MessageType read(Class<?> dataClass) {
-        return READ.get(dataClass);
+    static MessageType read(EventClass<?> declared, UnaryOperator<String> placeholders) {
+        var type = declared.type();
+        UnmarkedClass.require(type);
+        var route = new MessageType.Route(
+                Objects.requireNonNullElse(declared.exchange(), BY_NAME),
+                declared.routingKey(),
+                false,
+                DeclaredHeaders.of(declared));
+        return new TypeDeclaration(type, MessageType.Kind.EVENT, declared.name(), declared.version(), route)
+                .checked(new MessageType.Data(type, true, declared::subjectOf), placeholders);
     }
 
     private static TypeDeclaration of(Class<?> dataClass) {
         if (!dataClass.isRecord())
-            throw invalid(dataClass, "is not a record; a message type must be one" + RecordAdvice.on(dataClass));
+            throw invalid(
+                    dataClass,
+                    "is not a record; a message type must be one" + RecordAdvice.on(dataClass)
+                            + RecordAdvice.orEventClass(dataClass));
         var event = dataClass.getAnnotation(EventType.class);
         var command = dataClass.getAnnotation(CommandType.class);
         var reply = dataClass.getAnnotation(ReplyType.class);
         if (Stream.of(event, command, reply).filter(Objects::nonNull).count() > 1)
             throw invalid(dataClass, "has more than one of @EventType, @CommandType and @ReplyType; keep one");
-        if (event != null)
-            return new TypeDeclaration(
+        if (event != null) {
+            boolean isRequired = event.subscribers() == EventType.Subscribers.REQUIRED;
+            var route = routeOf(dataClass, event.value(), event.exchange(), event.routingKey(), isRequired);
+            return new TypeDeclaration(dataClass, MessageType.Kind.EVENT, event.value(), event.version(), route);
+        }
+        if (command != null) {
+            var route = routeOf(dataClass, command.value(), command.exchange(), command.routingKey(), true);
+            return new TypeDeclaration(dataClass, MessageType.Kind.COMMAND, command.value(), command.version(), route);
+        }
+        if (reply == null)
+            throw invalid(
                     dataClass,
-                    MessageType.Kind.EVENT,
-                    event.value(),
-                    event.version(),
-                    event.exchange(),
-                    event.routingKey(),
-                    event.subscribers() == EventType.Subscribers.REQUIRED);
-        if (command != null)
-            return new TypeDeclaration(
-                    dataClass,
-                    MessageType.Kind.COMMAND,
-                    command.value(),
-                    command.version(),
-                    command.exchange(),
-                    command.routingKey(),
-                    true);
-        if (reply != null)
-            return new TypeDeclaration(dataClass, MessageType.Kind.REPLY, reply.value(), reply.version(), "", "", true);
-        throw invalid(dataClass, "has none of @EventType, @CommandType and @ReplyType; add one");
+                    "has none of @EventType, @CommandType and @ReplyType; add one"
+                            + RecordAdvice.orEventClass(dataClass));
+        var route = routeOf(dataClass, reply.value(), BY_NAME, "", true);
+        return new TypeDeclaration(dataClass, MessageType.Kind.REPLY, reply.value(), reply.version(), route);
     }
 
-    private MessageType checked() {
+    /** An empty exchange without a routing key names no queue, so it means the default. */
+    private static MessageType.Route routeOf(
+            Class<?> record, String name, String exchange, String key, boolean isRequired) {
+        return new MessageType.Route(
+                exchange.isEmpty() && key.isEmpty() ? BY_NAME : exchange,
+                key.isEmpty() ? name : key,
+                isRequired,
+                DeclaredHeaders.of(record));
+    }
+
+    private static MessageType.Data dataOf(Class<?> record) {
+        ImmutableData.require(record);
+        var accessor = subjectAccessor(record);
+        return new MessageType.Data(record, false, data -> {
+            try {
+                return accessor == null ? null : accessor.invoke(data);
+            } catch (ReflectiveOperationException e) {
+                throw new ConfigurationException("Cannot read the @Subject of " + record.getName(), e);
+            }
+        });
+    }
+
+    private MessageType checked(MessageType.Data data, UnaryOperator<String> placeholders) {
         if (kind == MessageType.Kind.COMMAND && !Command.class.isAssignableFrom(dataClass))
             throw invalid(dataClass, "has @CommandType but does not implement Command");
         if (!NAME.matcher(name).matches() || name.length() > LONGEST_NAME)
@@ -118,18 +137,26 @@ final class TypeDeclaration {
                     dataClass,
                     "has the malformed type name '" + name + "'; a name is lower-case segments of letters, digits and "
                             + "dashes, at least two, separated by dots: user.created");
-        ImmutableData.require(dataClass);
         var fullVersion = checkedVersion();
-        return new MessageType(
-                name,
-                fullVersion,
-                kind,
-                dataClass.asSubclass(Record.class),
-                exchange.isEmpty() ? kind.exchangeFor(name) : checkedLength("exchange", exchange),
-                routingKey.isEmpty() ? name : checkedLength("routing key", routingKey),
-                URI.create("urn:tidings:schema:" + withoutMajor() + ":" + fullVersion),
-                mustRoute,
-                subjectAccessor());
+        try {
+            return new MessageType(name, fullVersion, kind, checkedRoute(placeholders), data);
+        } catch (IllegalArgumentException e) {
+            throw invalid(dataClass, "has an unresolved placeholder: " + e.getMessage());
+        }
+    }
+
+    private MessageType.Route checkedRoute(UnaryOperator<String> placeholders) {
+        var exchange = route.exchange().equals(BY_NAME)
+                ? kind.exchangeFor(name)
+                : checkedLength("exchange", placeholders.apply(route.exchange()));
+        var key = checkedLength("routing key", placeholders.apply(route.key()));
+        if (exchange.isEmpty() && key.isEmpty())
+            throw invalid(
+                    dataClass,
+                    "has neither an exchange nor a routing key; set the name of its queue as the routing key");
+        var declared = route.headers();
+        var headers = declared == null ? null : DeclaredHeaders.resolved(declared, placeholders);
+        return new MessageType.Route(exchange, key, route.isRequired() || exchange.isEmpty(), headers);
     }
 
     private String checkedVersion() {
@@ -145,7 +172,7 @@ final class TypeDeclaration {
             throw invalid(
                     dataClass,
                     "has version " + version + " but the type name '" + name + "'; a breaking change needs the name '"
-                            + withoutMajor() + ".v" + given.group(1) + "'");
+                            + withoutMajor(name) + ".v" + given.group(1) + "'");
         return version;
     }
 
@@ -156,18 +183,18 @@ final class TypeDeclaration {
         return digits.length() > 6 ? 0 : Integer.parseInt(digits);
     }
 
-    private String withoutMajor() {
+    static String withoutMajor(String name) {
         var inName = MAJOR_IN_NAME.matcher(name);
         return inName.matches() ? name.substring(0, name.lastIndexOf('.')) : name;
     }
 
     private String checkedLength(String what, String value) {
-        if (value.length() > LONGEST_NAME || !Correlation.isValidId(value))
+        if (value.length() > LONGEST_NAME || !(value.isEmpty() || Correlation.isValidId(value)))
             throw invalid(dataClass, "has the malformed " + what + " '" + value + "'");
         return value;
     }
 
-    private @Nullable Method subjectAccessor() {
+    private static @Nullable Method subjectAccessor(Class<?> dataClass) {
         RecordComponent found = null;
         for (var component : dataClass.getRecordComponents()) {
             if (!Marks.has(component, Subject.class)) continue;

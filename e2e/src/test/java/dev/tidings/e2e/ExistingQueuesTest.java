@@ -10,6 +10,7 @@ import dev.tidings.Backoff;
 import dev.tidings.BrokerStatus;
 import dev.tidings.EventType;
 import dev.tidings.MessageHandler;
+import dev.tidings.Publisher;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.deadletter.WaitingMessage;
@@ -24,18 +25,29 @@ import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.amqp.core.BindingBuilder;
+import org.springframework.amqp.core.Declarables;
+import org.springframework.amqp.core.DirectExchange;
+import org.springframework.amqp.core.Queue;
+import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.amqp.rabbit.core.RabbitAdmin;
+import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** The guarantees that remain on the queue of another application. */
 @Tag("rabbitmq")
@@ -167,6 +179,66 @@ class ExistingQueuesTest {
             await().until(declared::isDone);
             assertThat(declared).isNotCompletedExceptionally();
         }
+    }
+
+    @Test
+    void kept_beans_of_spring_amqp_create_the_parts_on_an_empty_broker() throws Exception {
+        owner.exchangeDelete("crm");
+        var queue = new Queue(QUEUE);
+        var exchange = new DirectExchange("crm");
+        var connections = new CachingConnectionFactory(uri);
+        try (var context = new SpringApplicationBuilder(TidingsAutoConfiguration.class)
+                .web(WebApplicationType.NONE)
+                .initializers((GenericApplicationContext beans) -> {
+                    beans.registerBean(CachingConnectionFactory.class, () -> connections);
+                    beans.registerBean(RabbitAdmin.class, () -> new RabbitAdmin(connections));
+                    beans.registerBean(
+                            Declarables.class,
+                            () -> new Declarables(
+                                    queue,
+                                    exchange,
+                                    BindingBuilder.bind(queue).to(exchange).with("imported")));
+                    beans.registerBean(
+                            Subscription.class,
+                            () -> on((message, tx) -> handled.add(message.data().number())));
+                })
+                .run(
+                        "--spring.application.name=billing",
+                        "--tidings.broker.uri=" + uri,
+                        "--tidings.fail-fast=true",
+                        "--tidings.start-timeout=2m",
+                        "--tidings.broker.confirm-timeout=2m",
+                        "--tidings.broker.existing-queues=" + QUEUE + ", " + DLQ,
+                        "--tidings.broker.existing-exchanges=crm")) {
+            context.getBean(Publisher.class).publish(new CustomerImported(1));
+
+            await().until(() -> handled.contains(1));
+        }
+    }
+
+    /** Sorts as a quorum queue of RabbitMQ 4.3 does, where a missing priority counts as 4. */
+    @Test
+    void messages_with_priority_0_stay_behind_those_of_spring_amqp() throws Exception {
+        declareQueue(Map.of());
+        var connections = new CachingConnectionFactory(uri);
+        new RabbitTemplate(connections).convertAndSend("crm", "imported", "old");
+        await().until(() -> owner.messageCount(QUEUE) == 1);
+        connections.destroy();
+        var broker = RabbitBroker.builder(uri)
+                .existingExchanges("crm")
+                .confirmTimeout(Patience.OF_CONTRACTS)
+                .priority(0);
+
+        start(builder().broker(broker.build()).types(CustomerImported.class))
+                .publisher()
+                .publish(new CustomerImported(1));
+
+        assertThat(Stream.of(
+                                owner.basicGet(QUEUE, true).getProps(),
+                                owner.basicGet(QUEUE, true).getProps())
+                        .sorted(Comparator.comparingInt(each -> -Objects.requireNonNullElse(each.getPriority(), 4)))
+                        .map(each -> String.valueOf(each.getType())))
+                .containsExactly("null", "customer.imported");
     }
 
     private void declareQueue(Map<String, Object> more) throws IOException {

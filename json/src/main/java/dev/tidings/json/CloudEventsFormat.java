@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -36,34 +37,36 @@ final class CloudEventsFormat implements MessageFormat {
     /** Stands for the empty body of a CloudEvent in binary mode. */
     private static final Utf8 NO_DATA = new Utf8(new byte[] {'{', '}'}, 0);
 
-    private final JsonMapper applicationMapper;
+    private final FormatSettings settings;
     private final Limits limits;
     private final Uris uris = new Uris();
     private final DataBinding binding;
+    private final MessageBinding messages;
     private final JsonFactory factory;
     private final EnvelopeWriter writer;
     private final Upcasting upcasting;
     private final ReadBack readBack;
 
     CloudEventsFormat(JsonMapper mapper, Limits limits) {
-        this(mapper, limits, Upcasting.NONE);
+        this(new FormatSettings(mapper, limits, MessageTypes.of(), null, false), Upcasting.NONE);
     }
 
     private CloudEventsFormat(CloudEventsFormat plain, PersonalCipher cipher) {
-        this.applicationMapper = plain.applicationMapper;
+        this.settings = plain.settings;
+        this.messages = plain.messages.encrypting(cipher);
         this.limits = plain.limits;
         this.upcasting = plain.upcasting.decrypting(cipher);
         this.binding = plain.binding.encrypting(cipher);
         this.factory = plain.factory;
         this.readBack = plain.readBack;
-        this.writer = new EnvelopeWriter(factory, binding, limits);
+        this.writer = new EnvelopeWriter(factory, messages.records(), limits);
     }
 
-    private CloudEventsFormat(JsonMapper mapper, Limits limits, Upcasting upcasting) {
-        this.applicationMapper = mapper;
-        this.limits = limits;
+    private CloudEventsFormat(FormatSettings settings, Upcasting upcasting) {
+        this.settings = settings;
+        this.limits = settings.limits();
         this.upcasting = upcasting;
-        this.binding = new DataBinding(mapper);
+        this.binding = new DataBinding(settings.mapper(), false);
         // This factory and not the mapper creates the parsers, so that no mapper can loosen the limits.
         this.factory = JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
@@ -80,7 +83,8 @@ final class CloudEventsFormat implements MessageFormat {
                 .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
                 .build();
         this.readBack = new ReadBack(binding, factory);
-        this.writer = new EnvelopeWriter(factory, binding, limits);
+        this.messages = settings.messageBinding(binding, factory);
+        this.writer = new EnvelopeWriter(factory, messages.records(), limits);
     }
 
     @Override
@@ -90,12 +94,17 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public Encoded encodeBinary(Message<?> message) {
-        return new Encoded("application/json", written(message, Form.BINARY));
+        var classes = messages.classes();
+        return new Encoded(
+                "application/json",
+                classes != null && classes.maps(message.type())
+                        ? classes.write(message)
+                        : written(message, Form.BINARY));
     }
 
     private byte[] written(Message<?> message, Form form) {
         var body = writer.write(message, form);
-        if (message.data() instanceof Record data) readBack.requireMessage(message.type(), data, binding.encrypts());
+        if (message.data() instanceof Record data) messages.written(message.type(), data);
         return body;
     }
 
@@ -103,7 +112,9 @@ final class CloudEventsFormat implements MessageFormat {
     public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
         if (incoming.body().length == 0) return Map.of();
         requireReadable(incoming);
-        try (var parser = parser(Utf8.of(incoming))) {
+        var classes = messages.classes();
+        var body = Utf8.of(incoming);
+        try (var parser = classes == null ? parser(body) : classes.parser(body)) {
             try {
                 return Fields.in(parser, paths);
             } catch (JacksonException e) {
@@ -116,8 +127,9 @@ final class CloudEventsFormat implements MessageFormat {
     public Message<?> decode(IncomingMessage incoming, MessageTypes types) {
         requireReadable(incoming);
         var body = incoming.body().length == 0 ? NO_DATA : Utf8.of(incoming);
-        try (var parser = parser(body)) {
-            return decode(parser, body, incoming, types);
+        var headers = BinaryMode.attributesOf(incoming.properties());
+        try (var parser = parser(body, headers)) {
+            return decode(parser, body, headers, incoming, types);
         }
     }
 
@@ -167,7 +179,16 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public MessageFormat upcasting(Collection<Upcaster> upcasters) {
-        return new CloudEventsFormat(applicationMapper, limits, upcasting.and(upcasters));
+        return new CloudEventsFormat(settings, upcasting.and(upcasters));
+    }
+
+    @Override
+    public MessageFormat mapping(MessageTypes eventClasses) {
+        return with(given -> given.mapping(eventClasses));
+    }
+
+    MessageFormat with(UnaryOperator<FormatSettings> change) {
+        return new CloudEventsFormat(change.apply(settings), upcasting);
     }
 
     @Override
@@ -181,7 +202,7 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public void requireReadable(MessageTypes types) {
-        types.all().forEach(type -> binding.requireReadable(type.dataClass()));
+        types.all().forEach(messages::requireReadable);
     }
 
     @Override
@@ -198,9 +219,15 @@ final class CloudEventsFormat implements MessageFormat {
         return factory.createParser(ObjectReadContext.empty(), body.bytes(), body.offset(), body.length());
     }
 
-    private Message<?> decode(JsonParser parser, Utf8 body, IncomingMessage incoming, MessageTypes types) {
+    private JsonParser parser(Utf8 body, @Nullable Attributes headers) {
+        var classes = messages.classes();
+        var type = headers == null ? null : headers.value("type");
+        return classes != null && type != null && classes.maps(type.text()) ? classes.parser(body) : parser(body);
+    }
+
+    private Message<?> decode(
+            JsonParser parser, Utf8 body, @Nullable Attributes headers, IncomingMessage incoming, MessageTypes types) {
         try {
-            var headers = BinaryMode.attributesOf(incoming.properties());
             return headers == null ? inBody(parser, incoming, types) : beside(parser, headers, incoming, types);
         } catch (JacksonException e) {
             throw Refusals.unreadable(e, parser, limits);
@@ -230,8 +257,8 @@ final class CloudEventsFormat implements MessageFormat {
         var schema = attributes.value("dataschema");
         var dataschema = schema == null ? "" : schema.text();
         var data = upcasting.mayChange(type.name(), dataschema)
-                ? binding.read(upcasted(parser, type.name(), dataschema), type.dataClass(), "$")
-                : binding.read(parser, type.dataClass(), "$");
+                ? messages.read(upcasted(parser, type.name(), dataschema), type, "$")
+                : messages.read(parser, type, "$");
         EnvelopeReader.end(parser);
         return header.message(data);
     }
@@ -243,7 +270,7 @@ final class CloudEventsFormat implements MessageFormat {
     }
 
     private Message<?> inBody(JsonParser parser, IncomingMessage incoming, MessageTypes types) {
-        var reader = new EnvelopeReader(parser, types, binding, upcasting);
+        var reader = new EnvelopeReader(parser, types, messages, upcasting);
         reader.read();
         var attributes = reader.attributes();
         var structured = isStructured(incoming.properties().contentType()) || attributes.has("specversion");

@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * CloudEvents allows their names and their values have at most 1 KiB. The rest is ignored.
  *
  * <p><b>Data</b> must fit the record. Nothing is converted, for example a number to a text. Each component must be
- * present and not null, in nested records too, unless its type is {@code Optional} or {@code @Nullable} of JSpecify.
+ * present and not null, in nested records too, unless its type is {@code Optional} or {@code @Nullable}.
  * Unknown members are ignored. If a constructor throws, the message is refused. A refusal names the place,
  * {@code $.data.email}, and never the value. A component with {@link dev.tidings.Personal} is a text that begins with
  * {@value dev.tidings.spi.PersonalCipher#MARK}. Only registered types are created; a message cannot name a class.
@@ -71,7 +71,29 @@ public final class CloudEventsJson {
      * @param format a format of this class
      */
     public static JsonMapper dataMapper(MessageFormat format) {
-        if (format instanceof CloudEventsFormat ours) return ours.dataMapper();
+        return own(format).dataMapper();
+    }
+
+    /**
+     * Returns a format of this class with a mapper for each {@link dev.tidings.EventClass}. Default: the format's
+     * {@code JsonMapper} with the modules on the class path. It ignores unknown members, and sets final fields.
+     */
+    public static MessageFormat withEventMapper(MessageFormat format, EventMapper mapper) {
+        requireNonNull(mapper, "mapper");
+        return own(format).with(settings -> settings.with(mapper));
+    }
+
+    /**
+     * Returns a format of this class that accepts undeclared nulls in the records of messages, and logs each place
+     * once. Subscribers without this setting still refuse them. So do the event store, the states of sagas and stored
+     * replies. A primitive component must be present.
+     */
+    public static MessageFormat loggingNulls(MessageFormat format) {
+        return own(format).with(FormatSettings::loggingNulls);
+    }
+
+    private static CloudEventsFormat own(MessageFormat format) {
+        if (format instanceof CloudEventsFormat ours) return ours;
         throw new IllegalArgumentException(format.getClass().getName() + " is not a format of CloudEventsJson");
     }
 }

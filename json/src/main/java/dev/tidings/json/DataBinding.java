@@ -34,16 +34,18 @@ final class DataBinding {
     private record Shared(
             JsonMapper application,
             JsonMapper mapper,
+            boolean allowsNulls,
             OwnForms ownForms,
             StoredLimits limits,
             Map<Class<?>, ObjectReader> readers,
             Map<Class<?>, ObjectWriter> writers,
             Map<Class<?>, Findings> findings) {
 
-        Shared(JsonMapper application, JsonMapper mapper) {
+        Shared(JsonMapper application, JsonMapper mapper, boolean allowsNulls) {
             this(
                     application,
                     mapper,
+                    allowsNulls,
                     new OwnForms(application, mapper),
                     new StoredLimits(mapper),
                     new ConcurrentHashMap<>(),
@@ -52,8 +54,10 @@ final class DataBinding {
         }
     }
 
-    DataBinding(JsonMapper application) {
-        this(new Shared(application, StrictBinding.of(application, new PersonalValues())), null);
+    DataBinding(JsonMapper application, boolean allowsNulls) {
+        this(
+                new Shared(application, StrictBinding.of(application, new PersonalValues(), allowsNulls), allowsNulls),
+                null);
     }
 
     private DataBinding(Shared shared, @Nullable PersonalCipher cipher) {
@@ -75,7 +79,11 @@ final class DataBinding {
     DataBinding withoutPersonalMarks() {
         var application = shared.application();
         return new DataBinding(
-                new Shared(application, StrictBinding.of(application, AnnotationIntrospector.nopInstance())), null);
+                new Shared(
+                        application,
+                        StrictBinding.of(application, AnnotationIntrospector.nopInstance(), shared.allowsNulls()),
+                        shared.allowsNulls()),
+                null);
     }
 
     JsonMapper mapper() {

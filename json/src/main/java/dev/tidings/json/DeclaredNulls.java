@@ -36,6 +36,12 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
     private static final Set<Class<?>> OPTIONALS =
             Set.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class);
 
+    private final boolean allowsAll;
+
+    DeclaredNulls(boolean allowsAll) {
+        this.allowsAll = allowsAll;
+    }
+
     @Override
     public Version version() {
         return Version.unknownVersion();
@@ -45,6 +51,7 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
     public JsonSetter.@Nullable Value findSetterInfo(MapperConfig<?> config, Annotated member) {
         var component = member instanceof AnnotatedParameter parameter ? componentOf(parameter) : null;
         if (component == null) return super.findSetterInfo(config, member);
+        if (allowsAll && !component.getType().isPrimitive()) return JsonSetter.Value.forValueNulls(Nulls.SET);
         var mayBeNull = mayBeNull(component.getGenericType(), Nullness.of(component));
         return JsonSetter.Value.construct(mayBeNull ? Nulls.SET : Nulls.FAIL, contentNulls(component));
     }
@@ -54,6 +61,7 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
     public @Nullable Object findNullSerializer(MapperConfig<?> config, Annotated member) {
         var component = member instanceof AnnotatedMember each ? componentNamed(each) : null;
         if (component == null || Nullness.of(component).allowsNull()) return super.findNullSerializer(config, member);
+        if (allowsAll && !OPTIONALS.contains(component.getType())) return super.findNullSerializer(config, member);
         return new RefusesNull(
                 OPTIONALS.contains(component.getType())
                         ? "is null, but would be read back as empty. Use Optional.empty()"

@@ -18,11 +18,17 @@ final class ElementNulls extends ValueSerializerModifier {
 
     private static final long serialVersionUID = 1;
 
+    private final boolean allowsAll;
+
+    ElementNulls(boolean allowsAll) {
+        this.allowsAll = allowsAll;
+    }
+
     @Override
     public List<BeanPropertyWriter> changeProperties(
             SerializationConfig config, BeanDescription.Supplier data, List<BeanPropertyWriter> properties) {
         properties.replaceAll(each -> {
-            boolean refusesNulls = DeclaredNulls.refusesNullElements(each.getMember());
+            boolean refusesNulls = !allowsAll && DeclaredNulls.refusesNullElements(each.getMember());
             var generator = OwnTexts.generatorOf(each);
             return refusesNulls || generator != null
                     ? new Checked(each, each.getFullName(), refusesNulls, generator)

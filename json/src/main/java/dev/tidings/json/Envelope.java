@@ -54,7 +54,7 @@ final class Envelope {
             @Nullable String causationId,
             Map<String, String> extensions) {
 
-        Message<Record> message(Record data) {
+        <T> Message<T> message(T data) {
             return Message.builder(id, source, type, data)
                     .time(time)
                     .subject(subject)

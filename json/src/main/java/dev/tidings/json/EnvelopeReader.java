@@ -23,13 +23,13 @@ final class EnvelopeReader {
 
     private final JsonParser parser;
     private final MessageTypes types;
-    private final DataBinding binding;
+    private final MessageBinding binding;
     private final Upcasting upcasting;
     private final Attributes attributes = new Attributes();
-    private @Nullable Record bound;
+    private @Nullable Object bound;
     private @Nullable TokenBuffer waiting;
 
-    EnvelopeReader(JsonParser parser, MessageTypes types, DataBinding binding, Upcasting upcasting) {
+    EnvelopeReader(JsonParser parser, MessageTypes types, MessageBinding binding, Upcasting upcasting) {
         this.parser = parser;
         this.types = types;
         this.binding = binding;
@@ -52,10 +52,9 @@ final class EnvelopeReader {
     }
 
     /** @throws InvalidMessageException if the data is missing or does not fit the type */
-    Record data(MessageType type, Form form) {
+    Object data(MessageType type, Form form) {
         if (bound != null) return bound;
-        if (waiting != null)
-            return binding.read(upcasting.upcast(waiting, type.name(), dataschema()), type.dataClass(), DATA);
+        if (waiting != null) return binding.read(upcasting.upcast(waiting, type.name(), dataschema()), type, DATA);
         if (attributes.has("data_base64"))
             throw new InvalidMessageException(
                     Reason.INVALID_DATA, "data_base64 is not supported; send the data as JSON in data");
@@ -63,7 +62,7 @@ final class EnvelopeReader {
         var empty = TokenBuffer.forGeneration(); // the data of a CloudEvent is optional
         empty.writeStartObject();
         empty.writeEndObject();
-        return binding.read(upcasting.upcast(empty, type.name(), dataschema()), type.dataClass(), DATA);
+        return binding.read(upcasting.upcast(empty, type.name(), dataschema()), type, DATA);
     }
 
     static MessageType knownType(MessageTypes types, Envelope.Header header) {
@@ -87,7 +86,7 @@ final class EnvelopeReader {
         var name = attributes.value("type");
         var type = name == null ? null : types.named(name.text());
         if (type != null && !upcasting.mayChange(type.name(), dataschema())) {
-            bound = binding.read(parser, type.dataClass(), DATA);
+            bound = binding.read(parser, type, DATA);
         } else if (type == null && name != null) {
             // The caller refuses the unknown type afterwards, unless the rest of the body is malformed.
             parser.skipChildren();

@@ -16,8 +16,11 @@ final class StrictBinding {
 
     private StrictBinding() {}
 
-    /** @param personal finds the personal components */
-    static JsonMapper of(JsonMapper mapper, AnnotationIntrospector personal) {
+    /**
+     * @param personal finds the personal components
+     * @param allowsNulls whether a component may be null without declaring it
+     */
+    static JsonMapper of(JsonMapper mapper, AnnotationIntrospector personal, boolean allowsNulls) {
         var builder = mapper.rebuild();
         refuseConversions(builder);
         keepTimesAndNames(builder);
@@ -26,11 +29,12 @@ final class StrictBinding {
                 .setValueInstantiators(MarkedTexts.forCreators()));
         return builder.deactivateDefaultTyping()
                 .annotationIntrospector(AnnotationIntrospector.pair(
-                        new DeclaredNulls(), AnnotationIntrospector.pair(personal, builder.annotationIntrospector())))
+                        new DeclaredNulls(allowsNulls),
+                        AnnotationIntrospector.pair(personal, builder.annotationIntrospector())))
                 .addModule(FiniteNumbers.addTo(new SimpleModule("tidings"))
                         .addDeserializer(String.class, new TextOnly())
                         .setDeserializerModifier(new TimesAsText())
-                        .setSerializerModifier(new ElementNulls()))
+                        .setSerializerModifier(new ElementNulls(allowsNulls)))
                 .addModule(new SimpleModule("tidings-long-numbers").setSerializerModifier(new LongNumbers()))
                 .addModule(new MapKeys(mapper))
                 .addModule(Zones.module(mapper))

@@ -21,6 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class TidingsMetrics implements TidingsListener {
 
+    /** A routing key may hold an id, and each key has its own meters. */
+    private static final int MOST_KEYS_OF_TYPE = 20;
+
+    private final Map<String, Long> keysByType = new ConcurrentHashMap<>();
     private final MeterRegistry registry;
     private final SampledGauges gauges;
     private final Map<String, Map<String, DestinationMeters>> destinations = new ConcurrentHashMap<>();
@@ -50,12 +54,14 @@ public final class TidingsMetrics implements TidingsListener {
         var byKey = destinations.get(exchange);
         var known = byKey == null ? null : byKey.get(key);
         if (known != null) return known;
+        var type = message.properties().type();
+        boolean hasTooMany = type != null && keysByType.merge(type, 1L, Long::sum) > MOST_KEYS_OF_TYPE;
         return destinations
                 .computeIfAbsent(exchange, name -> new ConcurrentHashMap<>())
                 .computeIfAbsent(
-                        key,
+                        hasTooMany ? "#" : key,
                         name -> new DestinationMeters(
-                                registry, exchange.isEmpty() ? "amq.default" : exchange + ":" + key));
+                                registry, exchange.isEmpty() ? "amq.default" : exchange + ":" + name));
     }
 
     @Override

@@ -74,6 +74,20 @@ class TidingsMetricsTest {
                 .isEqualTo(1);
     }
 
+    @EventType(value = "bell.cast", routingKey = "bell.*")
+    record BellCast() {}
+
+    @Test
+    void further_routing_keys_of_a_type_share_their_meters() {
+        tidings = builder.types(BellCast.class).build();
+        tidings.start();
+
+        for (int i = 0; i < 50; i++)
+            tidings.publisher().publish(new BellCast(), PublishOptions.none().routingKey("bell." + i));
+
+        await().until(() -> count(MetricNames.SENT_MESSAGES, MetricNames.DESTINATION, "bell.events:#") == 30);
+    }
+
     @Test
     void a_dead_letter_is_counted_by_queue_and_reason() {
         start((message, tx) -> {

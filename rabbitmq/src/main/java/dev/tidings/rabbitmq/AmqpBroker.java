@@ -39,6 +39,7 @@ final class AmqpBroker implements Broker {
 
     private final Conditions conditions = new Conditions();
     private final ExistingParts existing;
+    private final @Nullable Integer priority;
     private final ConnectionSupervisor publishing;
     private final ConnectionSupervisor consuming;
     private final PublishingSide publishingSide;
@@ -49,13 +50,14 @@ final class AmqpBroker implements Broker {
             Function<String, Connector> connectors,
             TopologyMode topology,
             ExistingParts existing,
-            Duration confirmTimeout,
-            int maxInFlight) {
+            PublishingSide.Limits limits,
+            @Nullable Integer priority) {
         var environment = Environment.system();
         this.existing = existing;
+        this.priority = priority;
         this.publishingSide = new PublishingSide(
                 new DeclaredTopology(topology, existing, conditions),
-                new PublishingSide.Limits(confirmTimeout, maxInFlight),
+                limits,
                 this::publishingStatus,
                 this::publishingEnded,
                 environment);
@@ -93,7 +95,7 @@ final class AmqpBroker implements Broker {
 
     @Override
     public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-        return publishingSide.publish(message);
+        return publishingSide.publish(message, priority);
     }
 
     @Override

@@ -54,7 +54,7 @@ final class ConfirmingChannel {
      */
     @SuppressWarnings("CatchingUnchecked") // only this method can close the channel
     static ConfirmingChannel open(Connection connection, Duration timeout, Listener listener) throws IOException {
-        var channel = NoChannelException.open(connection);
+        var channel = Channels.open(connection);
         try {
             var confirming = new ConfirmingChannel(channel, timeout, listener);
             confirming.listen();

@@ -94,7 +94,7 @@ final class DeclarationProbe {
 
     /** Returns the broker's text about the difference; empty if it accepts the declaration. */
     private static String conflict(Connection connection, Declaration declaration) throws IOException {
-        var channel = NoChannelException.open(connection);
+        var channel = Channels.open(connection);
         try {
             declaration.on(channel);
             return "";

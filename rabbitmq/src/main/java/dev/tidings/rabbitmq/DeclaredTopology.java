@@ -112,7 +112,7 @@ final class DeclaredTopology {
             inPlace(part);
             return;
         }
-        try (var channel = NoChannelException.open(connection)) {
+        try (var channel = Channels.open(connection)) {
             if (mode == TopologyMode.VERIFY) part.verify(channel);
             else part.declare(channel);
             inPlace(part);

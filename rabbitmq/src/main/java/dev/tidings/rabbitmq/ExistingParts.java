@@ -2,9 +2,9 @@ package dev.tidings.rabbitmq;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
+import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -44,12 +44,8 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
             return new Queue(name, ordered);
         if (part instanceof TopologyPart.Bound(var binding)
                 && exchanges.contains(binding.exchange())
-                && hasWildcard(binding.pattern())) return new WildcardBinding(binding);
+                && new KeyPattern(binding.pattern()).hasWildcard()) return new WildcardBinding(binding);
         return part;
-    }
-
-    private static boolean hasWildcard(String pattern) {
-        return Arrays.stream(pattern.split("\\.", -1)).anyMatch(word -> word.equals("*") || word.equals("#"));
     }
 
     /** Logs what Tidings cannot check. */

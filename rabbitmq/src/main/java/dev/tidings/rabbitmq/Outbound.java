@@ -206,6 +206,8 @@ final class Outbound {
         long number = channel.getNextPublishSeqNo();
         try {
             var properties = Properties.outgoing(numbered(message.properties(), number));
+            if (publish.priority() != null)
+                properties = properties.builder().priority(publish.priority()).build();
             confirms.expect(number, publish);
             channel.basicPublish(message.exchange(), message.routingKey(), true, properties, message.body());
             return null;

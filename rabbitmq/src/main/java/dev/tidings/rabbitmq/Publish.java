@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** One publish, from its call to its verdict. */
 final class Publish {
@@ -15,6 +16,7 @@ final class Publish {
     static final PublishOutcome AGAIN = new PublishOutcome.Unknown(Duration.ZERO);
 
     private final OutgoingMessage message;
+    private final @Nullable Integer priority;
     private final Runnable settled;
     private final AtomicBoolean claimed = new AtomicBoolean();
     private final AtomicBoolean decided = new AtomicBoolean();
@@ -27,8 +29,18 @@ final class Publish {
 
     /** @param settled called once, with the verdict */
     Publish(OutgoingMessage message, Runnable settled) {
+        this(message, null, settled);
+    }
+
+    Publish(OutgoingMessage message, @Nullable Integer priority, Runnable settled) {
+        this.priority = priority;
         this.message = message;
         this.settled = settled;
+    }
+
+    @Nullable
+    Integer priority() {
+        return priority;
     }
 
     OutgoingMessage message() {

@@ -87,6 +87,10 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
     }
 
     CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+        return publish(message, null);
+    }
+
+    CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable Integer priority) {
         if (closed) return notSent("this broker client is closed");
         if (status.get() instanceof BrokerStatus.Blocked(var reason)) return notSent(reason);
         var current = channel;
@@ -103,7 +107,7 @@ final class PublishingSide implements ConnectionSupervisor.Wanted {
             Thread.currentThread().interrupt();
             return notSent("interrupted before it was sent");
         }
-        var publish = new Publish(message, window::release);
+        var publish = new Publish(message, priority, window::release);
         if (!quarantine.takes(publish)) current.add(publish);
         return publish.verdict();
     }

@@ -48,7 +48,7 @@ final class QueueDepths {
     /** Asks for one queue. The broker closes the channel if the queue does not exist. */
     private void ask(String queue, String address) throws IOException {
         var open = channel;
-        if (open == null || !open.isOpen()) open = NoChannelException.open(connection);
+        if (open == null || !open.isOpen()) open = Channels.open(connection);
         channel = open;
         try {
             var answer = open.queueDeclarePassive(address);

@@ -152,7 +152,7 @@ final class QueueReader {
     @SuppressWarnings("CatchingUnchecked")
     private void open(Connection connection, Map<String, Object> arguments) throws IOException {
         conditions.forget(aboutOversized()); // the message comes again if it is still there
-        var opened = NoChannelException.open(connection);
+        var opened = Channels.open(connection);
         try {
             var reading = new Receiver(opened);
             opened.basicQos(prefetch);

@@ -49,6 +49,7 @@ public final class RabbitBroker {
         private final Set<String> existingExchanges = new LinkedHashSet<>();
         private Duration confirmTimeout = Duration.ofSeconds(5);
         private int maxInFlight = 256;
+        private @Nullable Integer priority;
         private @Nullable SSLContext sslContext;
         private @Nullable Supplier<SSLContext> sslContexts;
         private @Nullable Supplier<RabbitCredentials> credentials;
@@ -136,6 +137,17 @@ public final class RabbitBroker {
             return this;
         }
 
+        /**
+         * Sets the AMQP priority of all messages, 0 to 255 (default none). Set 0 beside Spring AMQP, which sends 0: from
+         * RabbitMQ 4.3 on, a message without a priority counts as 4 in a quorum queue, and overtakes those.
+         */
+        public Builder priority(int priority) {
+            if (priority < 0 || priority > 255)
+                throw new ConfigurationException("The priority of messages must be 0 to 255, not " + priority + ".");
+            this.priority = priority;
+            return this;
+        }
+
         /** Sets the trusted certificates and the client's certificate for {@code amqps} (default the JVM's). */
         public Builder sslContext(SSLContext sslContext) {
             this.sslContext = sslContext;
@@ -186,8 +198,8 @@ public final class RabbitBroker {
                     purpose -> new Connector(address, connectionName + " " + purpose, sslContext, rotation),
                     topology,
                     new ExistingParts(existingQueues, existingExchanges),
-                    confirmTimeout,
-                    maxInFlight);
+                    new PublishingSide.Limits(confirmTimeout, maxInFlight),
+                    priority);
         }
     }
 }

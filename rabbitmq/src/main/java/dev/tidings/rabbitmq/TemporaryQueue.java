@@ -81,7 +81,7 @@ final class TemporaryQueue {
 
     /** A queue that never had a consumer stays until its connection ends. Each attempt would add one. */
     private static void delete(Connection connection, String address) {
-        try (var channel = NoChannelException.open(connection)) {
+        try (var channel = Channels.open(connection)) {
             channel.queueDelete(address);
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             log.debug("{}: not deleted; it ends with its connection: {}", address, Reason.of(e));

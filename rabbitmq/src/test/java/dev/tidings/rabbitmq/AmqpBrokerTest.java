@@ -28,8 +28,12 @@ class AmqpBrokerTest {
         var nowhere = RabbitAddress.parse("amqp://127.0.0.1:1");
         Function<String, Connector> connectors = purpose ->
                 new Connector(purpose.equals("consuming") ? nowhere : RabbitAddress.of(address), purpose, null);
-        try (var broker =
-                new AmqpBroker(connectors, TopologyMode.DECLARE, ExistingParts.NONE, Duration.ofMinutes(5), 8)) {
+        try (var broker = new AmqpBroker(
+                connectors,
+                TopologyMode.DECLARE,
+                ExistingParts.NONE,
+                new PublishingSide.Limits(Duration.ofMinutes(5), 8),
+                null)) {
             broker.consume(names.queue(), 65_535, delivery -> {});
             assertThat(broker.status()).isInstanceOf(BrokerStatus.Stopped.class);
             assertThat(broker.takesMessages()).isFalse();

@@ -5,11 +5,11 @@ import static java.util.Comparator.comparing;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageType.Kind;
 import dev.tidings.spi.MessageTypes;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The messages that this application sends and receives. */
 final class ApplicationMessages {
@@ -23,12 +23,18 @@ final class ApplicationMessages {
      * @param declared all message types of the application
      * @param handled the types that have a handler
      */
-    ApplicationMessages(String application, Collection<Class<?>> declared, Collection<Class<?>> handled) {
+    ApplicationMessages(
+            String application,
+            MessageTypes eventClasses,
+            Collection<Class<?>> declared,
+            Collection<Class<?>> handled) {
         this.application = application;
-        this.types = MessageTypes.of(
-                Stream.concat(declared.stream(), handled.stream()).distinct().toList());
+        var all = new ArrayList<>(declared);
+        all.addAll(handled);
+        for (var type : eventClasses.all()) all.add(type.javaClass());
+        this.types = eventClasses.resolve(all);
         var answers = new HashSet<String>();
-        for (var type : MessageTypes.of(handled).all()) {
+        for (var type : types.resolve(handled).all()) {
             received.add(type.name());
             if (type.kind() == Kind.COMMAND)
                 for (var answer : MessageTypes.of(MessageTypes.repliesTo(type.dataClass()))

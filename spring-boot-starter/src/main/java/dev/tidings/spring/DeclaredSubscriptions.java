@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** The subscriptions to each queue, merged from {@link Subscribe} methods, beans and properties. */
@@ -20,6 +21,11 @@ final class DeclaredSubscriptions {
     private final Map<String, Subscription> byQueue = new LinkedHashMap<>();
     private final Map<String, Integer> concurrency = new HashMap<>();
     private final Map<QueueAndRecord, Object> handledBy = new HashMap<>();
+    private final MessageTypes eventClasses;
+
+    DeclaredSubscriptions(MessageTypes eventClasses) {
+        this.eventClasses = eventClasses;
+    }
 
     void add(SubscribeMethod method, UnaryOperator<String> placeholders, ApplicationEventPublisher events) {
         var annotation = method.annotation();
@@ -28,8 +34,10 @@ final class DeclaredSubscriptions {
         if (method.type() == RawData.class) {
             addPatterns(queue, method, placeholders);
         } else {
+            method.requireDeclared(eventClasses);
             claim(queue.queue(), method.type(), method);
-            put(on(queue, method.type(), method.handler()));
+            var keys = Stream.of(annotation.routingKeys()).map(placeholders).toArray(String[]::new);
+            put(on(queue, method.type(), method.handler()).routingKeys(method.type(), keys));
         }
         if (annotation.concurrency() != 0) lowerConcurrency(queue.queue(), annotation.concurrency());
     }
@@ -86,10 +94,10 @@ final class DeclaredSubscriptions {
 
     /** Compares single records, because a sealed interface and one of its records overlap. */
     private void claim(String queue, Class<?> type, Object handler) {
-        for (var known : MessageTypes.of(List.of(type)).all()) {
-            var other = handledBy.put(new QueueAndRecord(queue, known.dataClass()), handler);
+        for (var known : eventClasses.resolve(List.of(type)).all()) {
+            var other = handledBy.put(new QueueAndRecord(queue, known.javaClass()), handler);
             if (other != null)
-                throw new ConfigurationException(known.dataClass().getName() + " is handled twice on queue " + queue
+                throw new ConfigurationException(known.javaClass().getName() + " is handled twice on queue " + queue
                         + ": by " + other + " and by " + handler + ". Remove one, or give it a queue of its own.");
         }
     }

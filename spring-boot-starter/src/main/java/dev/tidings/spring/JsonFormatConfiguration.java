@@ -3,18 +3,22 @@ package dev.tidings.spring;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** CloudEvents JSON with its own mapper, so the application's JSON settings for HTTP do not change messages. */
+/** CloudEvents JSON with its own mapper for records, so the application's JSON settings for HTTP do not change them. */
 @Configuration(proxyBeanMethods = false)
 class JsonFormatConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    MessageFormat tidingsMessageFormat(TidingsProperties properties) {
+    MessageFormat tidingsMessageFormat(TidingsProperties properties, EventClasses events, ApplicationContext context) {
         var limits = properties.limits().toLimits();
         var names = properties.memberNames();
-        return names == null ? CloudEventsJson.with(limits) : CloudEventsJson.with(names.mapper(), limits);
+        var format = names == null ? CloudEventsJson.with(limits) : CloudEventsJson.with(names.mapper(), limits);
+        if (properties.logNulls()) format = CloudEventsJson.loggingNulls(format);
+        var mapper = events.all().isEmpty() ? null : new ApplicationMapper(context).find();
+        return mapper == null ? format : CloudEventsJson.withEventMapper(format, mapper);
     }
 }

@@ -33,6 +33,7 @@ final class SpringTransaction
     private final @Nullable TransactionConnection connection;
     private final @Nullable PersistenceContext entities;
     private @Nullable Supplier<Connection> checked; // null until Tidings uses this transaction
+    private @Nullable RaisedEvents events;
     private int callbacks;
     private boolean isCommitting;
 
@@ -80,6 +81,11 @@ final class SpringTransaction
         if (entities == null || connection == null) return false;
         var session = PostgresDriver.sessionOf(pooled);
         return session != null && session.equals(PostgresDriver.sessionOf(connection));
+    }
+
+    RaisedEvents events() {
+        if (events == null) events = new RaisedEvents();
+        return events;
     }
 
     boolean isCommitting() {

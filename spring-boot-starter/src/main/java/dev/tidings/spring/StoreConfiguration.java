@@ -42,6 +42,7 @@ class StoreConfiguration {
                 properties.store().migrate());
         return tables.open(connections -> {
             var store = store(connections, schema);
+            if (properties.store().freezePartitions()) store = store.withFrozenPartitions();
             return direct == null ? store : store.listeningOn(OtherConnections.of(dataSource, direct, null, null));
         });
     }

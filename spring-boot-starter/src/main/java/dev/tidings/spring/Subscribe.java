@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Marks a method of a bean as the handler of one message type from a queue.
  *
- * <p>The method takes the record or a {@link dev.tidings.Message} of it and, if needed, a
+ * <p>The method takes the record or the object of an {@link dev.tidings.EventClass},
+ * or a {@link dev.tidings.Message} of it and, if needed, a
  * {@link dev.tidings.Transaction}, in any order. If the type is a sealed interface, the method handles each of its
  * records. Several methods may share a queue if their types differ. The method returns nothing. To reply to a command,
  * declare a bean with {@link dev.tidings.Subscription#answer}.
@@ -67,4 +68,10 @@ public @interface Subscribe {
      * <code>${placeholders}</code> are resolved.
      */
     String pattern() default "";
+
+    /**
+     * The keys that bind the queue for the method's type, such as {@code order.eu}. Default: the type's routing key. See
+     * {@link dev.tidings.Subscription#routingKeys}. <code>${placeholders}</code> are resolved.
+     */
+    String[] routingKeys() default {};
 }

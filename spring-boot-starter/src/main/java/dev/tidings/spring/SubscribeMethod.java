@@ -40,6 +40,9 @@ final class SubscribeMethod implements MessageHandler<Object> {
             TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
             TransactionDefinition.PROPAGATION_NEVER);
 
+    private static final String PARAMETERS = "; a parameter must be a record with @EventType or @CommandType,"
+            + " a sealed interface of such records, a Message of one, or the Transaction";
+
     private enum Argument {
         DATA,
         MESSAGE,
@@ -86,7 +89,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
         return beanName.equals(bean);
     }
 
-    /** Returns a record, a sealed interface of records, or {@link RawData}. */
+    /** Returns a record, an event class, a sealed interface of records, or {@link RawData}. */
     Class<?> type() {
         return type;
     }
@@ -186,6 +189,8 @@ final class SubscribeMethod implements MessageHandler<Object> {
         if (type == RawData.class && !(hasExchange && hasPattern))
             throw invalid("takes RawData; say which messages it gets, such as exchange = \"user.events\","
                     + " pattern = \"user.*\"");
+        if (type == RawData.class && annotation().routingKeys().length > 0)
+            throw invalid("takes RawData; use pattern instead of routingKeys");
         if (type != RawData.class && (hasExchange || hasPattern))
             throw invalid("has an exchange or a pattern; it must take a Message<RawData>. A record names its exchange"
                     + " in @EventType");
@@ -196,6 +201,9 @@ final class SubscribeMethod implements MessageHandler<Object> {
         for (int i = 0; i < arguments.size(); i++) {
             if (arguments.get(i) == Argument.TRANSACTION) continue;
             var type = messageType(i);
+            if (found != null && !(type.isRecord() || type.isSealed()))
+                throw invalid("cannot take " + type.getName() + " beside " + found.getName()
+                        + "; it must take one message, and may take the Transaction");
             if (found != null) throw invalid("takes two messages; it must take one");
             found = type;
         }
@@ -210,15 +218,19 @@ final class SubscribeMethod implements MessageHandler<Object> {
         if (resolved == RawData.class) return resolved;
         if (!annotation().pattern().isEmpty() && (resolved == null || !resolved.isRecord()))
             throw invalid("cannot take " + parameter + "; with a pattern, it must take a Message<RawData>");
-        if (resolved == null || !(resolved.isRecord() || resolved.isSealed()))
-            throw invalid("cannot take " + parameter + "; a parameter must be a record with @EventType or @CommandType,"
-                    + " a sealed interface of such records, a Message of one, or the Transaction"
-                    + (resolved == null ? "" : RecordAdvice.on(resolved)));
+        if (resolved == null) throw invalid("cannot take " + parameter + PARAMETERS);
+        return resolved;
+    }
+
+    /** Runs later than the other checks, because beans declare the event classes. */
+    void requireDeclared(MessageTypes eventClasses) {
         try {
-            MessageTypes.of(resolved);
-            return resolved;
+            eventClasses.resolve(List.of(type));
         } catch (ConfigurationException e) {
-            throw invalid("cannot take " + parameter + ": " + e.getMessage(), e);
+            int index = Math.max(arguments.indexOf(Argument.DATA), arguments.indexOf(Argument.MESSAGE));
+            var refusal = "cannot take " + ResolvableType.forMethodParameter(method, index, beanClass);
+            if (type.isRecord() || type.isSealed()) throw invalid(refusal + ": " + e.getMessage(), e);
+            throw invalid(refusal + PARAMETERS + RecordAdvice.on(type) + RecordAdvice.orEventClass(type));
         }
     }
 

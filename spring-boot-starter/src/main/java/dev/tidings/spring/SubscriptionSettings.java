@@ -144,6 +144,12 @@ record SubscriptionSettings(Map<String, String> values, boolean isSlice) {
                 return subscription.typeFrom(place(key, value));
             }
         },
+        ALWAYS_BARE("always-bare") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return bool(key, value) ? subscription.alwaysBare() : subscription;
+            }
+        },
         ID_FROM("id-from") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {

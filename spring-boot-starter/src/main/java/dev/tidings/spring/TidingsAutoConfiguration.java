@@ -117,7 +117,9 @@ public final class TidingsAutoConfiguration {
                 .failFast(properties.failFast())
                 .drainTimeout(properties.drainTimeout())
                 .masterKeys(properties.personalData().masterKeys().toArray(String[]::new))
+                .placeholders(context.getEnvironment()::resolveRequiredPlaceholders)
                 .types(declarations.types());
+        declarations.events().all().forEach(builder::event);
         database.addTo(builder, properties.store());
         declarations.subscriptions().forEach(builder::subscribe);
         builder.tracing(tracing.getIfAvailable(() -> MessageTracing.NONE));
@@ -134,12 +136,26 @@ public final class TidingsAutoConfiguration {
     }
 
     @Bean
+    EventClasses tidingsEventClasses(TidingsProperties properties, ApplicationContext context) {
+        return EventClasses.of(properties, context);
+    }
+
+    /** A child context needs none, because Spring passes its events to the parent. */
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnBooleanProperty("tidings.spring-events")
+    static SpringEvents tidingsSpringEvents(ObjectProvider<EventClasses> classes, ObjectProvider<Publisher> publisher) {
+        return new SpringEvents(classes, publisher);
+    }
+
+    @Bean
     Declarations tidingsDeclarations(
+            EventClasses events,
             TidingsProperties properties,
             ApplicationContext context,
             SubscribeMethods methods,
             ObjectProvider<SubscriptionCustomizer> customizers) {
-        var declared = new DeclaredSubscriptions();
+        var declared = new DeclaredSubscriptions(events.types());
         methods.all()
                 .forEach(
                         method -> declared.add(method, context.getEnvironment()::resolveRequiredPlaceholders, context));
@@ -147,6 +163,7 @@ public final class TidingsAutoConfiguration {
         var sagas = new ArrayList<Saga<?>>();
         for (Saga<?> saga : context.getBeansOfType(Saga.class).values()) sagas.add(saga);
         return new Declarations(
+                events,
                 new MessageTypeScan(context).below(packages(properties, context)),
                 declared.with(
                         customizers.orderedStream().toList(),
@@ -155,13 +172,17 @@ public final class TidingsAutoConfiguration {
     }
 
     /** The message types, subscriptions and sagas of the application. */
-    record Declarations(List<Class<?>> types, Collection<Subscription> subscriptions, Collection<Saga<?>> sagas) {
+    record Declarations(
+            EventClasses events,
+            List<Class<?>> types,
+            Collection<Subscription> subscriptions,
+            Collection<Saga<?>> sagas) {
 
         ApplicationMessages messages(String application) {
             var handled = new LinkedHashSet<Class<?>>();
             for (var subscription : subscriptions) handled.addAll(subscription.handled());
             for (var saga : sagas) handled.add(saga.startEvent());
-            return new ApplicationMessages(application, types, handled);
+            return new ApplicationMessages(application, events.types(), types, handled);
         }
     }
 
@@ -173,6 +194,7 @@ public final class TidingsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(Publisher.class)
     Transaction tidingsPublisher(
+            TidingsProperties properties,
             ObjectProvider<Tidings> instances,
             ObjectProvider<Store> stores,
             ObjectProvider<DatabaseSelection> databases,
@@ -187,7 +209,8 @@ public final class TidingsAutoConfiguration {
         return new TransactionalPublisher(
                 transaction -> transaction.messages(database.orNull(), tidings.get()::hold),
                 direct::orNull,
-                () -> ofRequest(request));
+                () -> ofRequest(request),
+                properties.springEvents());
     }
 
     /** Asks for {@link Tidings} at the first call, so that sagas and projections can use the event store. */

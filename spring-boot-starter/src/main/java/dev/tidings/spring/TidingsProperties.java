@@ -20,6 +20,10 @@ import org.springframework.util.unit.DataSize;
  *     'urn:tidings:app:${spring.application.name}'.
  * @param scanPackages Packages to search for records with @EventType, @CommandType or @ReplyType. Default: the
  *     application's packages.
+ * @param events Classes that are events without an annotation. Each has a 'type' and a 'name', and optionally
+ *     'exchange', 'routing-key', 'subject', 'version' and 'headers'.
+ * @param springEvents Whether to publish each declared event that goes through Spring's ApplicationEventPublisher.
+ * @param logNulls Whether to accept undeclared nulls in the records of messages, and log each place once.
  * @param propagate Extensions that travel from a handled message to the messages that it causes, each with an optional
  *     header, such as 'tenant:x-tenant-id' or 'baggage'.
  * @param startTimeout Time to wait for the broker at startup. Afterwards the application starts without it.
@@ -46,6 +50,9 @@ record TidingsProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String source,
         @DefaultValue List<String> scanPackages,
+        @DefaultValue List<EventProperties> events,
+        @DefaultValue("false") boolean springEvents,
+        @DefaultValue("false") boolean logNulls,
         @DefaultValue List<String> propagate,
         @DefaultValue("5s") Duration startTimeout,
         @DefaultValue("false") boolean failFast,
@@ -80,6 +87,8 @@ record TidingsProperties(
      * @param existingExchanges Exchanges that Tidings uses as they are, and never creates.
      * @param confirmTimeout Time that a publish waits for the broker's confirm.
      * @param maxInFlight Maximum number of publishes that wait for a confirm. Further ones block.
+     * @param priority AMQP priority of all messages. Set 0 beside Spring AMQP, so that no message overtakes its
+     *     messages. Default: none.
      */
     record Broker(
             @Nullable String uri,
@@ -88,7 +97,8 @@ record TidingsProperties(
             @DefaultValue List<String> existingQueues,
             @DefaultValue List<String> existingExchanges,
             @DefaultValue("5s") Duration confirmTimeout,
-            @DefaultValue("256") int maxInFlight) {
+            @DefaultValue("256") int maxInFlight,
+            @Nullable Integer priority) {
 
         private static final String URI_KEY = "tidings.broker.uri";
         private static final String URI_REMEDY =
@@ -145,6 +155,8 @@ record TidingsProperties(
      * @param maxWaiting Maximum number of messages that wait in the outbox. Beyond it, publishing throws an
      *     OutboxFullException. 0 means no limit.
      * @param history Whether to keep the history of each message for a week, for './tidings explain'.
+     * @param freezePartitions Whether to stop creating and dropping the inbox's daily partitions, while the database
+     *     allows no DDL.
      * @param listenUrl JDBC URL that bypasses a pooler such as PgBouncer, for the connection that listens for other
      *     instances. Default: a connection of the pool, unless it goes through a pooler.
      */
@@ -156,6 +168,7 @@ record TidingsProperties(
             @DefaultValue("true") boolean migrate,
             @DefaultValue("0") long maxWaiting,
             @DefaultValue("false") boolean history,
+            @DefaultValue("false") boolean freezePartitions,
             @Nullable String listenUrl) {
 
         Store {

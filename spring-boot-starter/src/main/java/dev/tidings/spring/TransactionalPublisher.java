@@ -1,6 +1,7 @@
 package dev.tidings.spring;
 
 import dev.tidings.Correlation;
+import dev.tidings.EventClass;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.PublishOptions;
@@ -30,11 +31,13 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     private final Function<SpringTransaction, Transaction> messages;
     private final Supplier<@Nullable Publisher> direct;
     private final Supplier<@Nullable Correlation> correlationOfRequest;
+    private final boolean hasSpringEvents;
 
     /** @param within null if the handler has no transaction of Spring */
     private record Handling(
             Transaction tx,
             Correlation correlation,
+            Object data,
             @Nullable SpringTransaction within) {}
 
     /**
@@ -44,10 +47,12 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     TransactionalPublisher(
             Function<SpringTransaction, Transaction> messages,
             Supplier<@Nullable Publisher> direct,
-            Supplier<@Nullable Correlation> correlationOfRequest) {
+            Supplier<@Nullable Correlation> correlationOfRequest,
+            boolean hasSpringEvents) {
         this.messages = messages;
         this.direct = direct;
         this.correlationOfRequest = correlationOfRequest;
+        this.hasSpringEvents = hasSpringEvents;
     }
 
     /** Binds a handler's transaction to the thread while it runs. Works without a database too. */
@@ -55,7 +60,8 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
         return (message, tx) -> {
             TransactionSynchronizationManager.unbindResourceIfPossible(Handling.class); // an inner wrapper wins
             TransactionSynchronizationManager.bindResource(
-                    Handling.class, new Handling(tx, message.correlation(), SpringTransaction.ofThread()));
+                    Handling.class,
+                    new Handling(tx, message.correlation(), message.data(), SpringTransaction.ofThread()));
             try {
                 handler.on(message, tx);
             } finally {
@@ -69,6 +75,18 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
         };
     }
 
+    /** Returns whether the handler on this thread has received this very object. */
+    @SuppressWarnings("ReferenceEquality") // an equal object may be a new event
+    static boolean isHandling(Object event) {
+        return TransactionSynchronizationManager.getResource(Handling.class) instanceof Handling handling
+                && handling.data() == event;
+    }
+
+    private void refuseIfRaised(List<? extends Record> events) {
+        var current = hasSpringEvents ? SpringTransaction.writing() : null;
+        if (current != null) for (var each : events) current.events().published(EventClass.Carrier.unwrap(each));
+    }
+
     @Override
     public @Nullable Correlation correlation() {
         if (TransactionSynchronizationManager.getResource(Handling.class) instanceof Handling handling)
@@ -80,11 +98,13 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
 
     @Override
     public <T extends Record> Message<T> publish(T event, PublishOptions options) {
+        refuseIfRaised(List.of(event));
         return publisherOf(event).publish(event, correlated(options));
     }
 
     @Override
     public <T extends Record> List<Message<T>> publishAll(List<T> events, PublishOptions options) {
+        refuseIfRaised(events);
         return publisherOf(events).publishAll(events, correlated(options));
     }
 
@@ -151,11 +171,11 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     private static String nameOf(Object published) {
         return published instanceof List<?> events
                 ? events.stream()
-                        .map(event -> event.getClass().getName())
+                        .map(TransactionalPublisher::nameOf)
                         .distinct()
                         .toList()
                         .toString()
-                : published.getClass().getName();
+                : EventClass.Carrier.unwrap(published).getClass().getName();
     }
 
     private PublishOptions correlated(PublishOptions options) {

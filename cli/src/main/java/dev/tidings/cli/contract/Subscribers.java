@@ -99,7 +99,7 @@ final class Subscribers {
         var pattern = RoutePattern.announcedAs(announced.type());
         return pattern != null
                 && !published.exchange().isEmpty()
-                && pattern.matches(published.exchange(), published.routingKey(), published.type())
+                && pattern.overlaps(new RoutePattern(published.exchange(), published.routingKey()))
                 && all.stream()
                         .noneMatch(other -> other.application().equals(announced.application())
                                 && other.queue().equals(announced.queue())

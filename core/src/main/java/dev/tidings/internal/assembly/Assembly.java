@@ -16,6 +16,7 @@ import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.KeepAlive;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
+import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.description.ServiceRecorder;
 import dev.tidings.internal.eventstore.EventEngine;
@@ -117,7 +118,8 @@ public final class Assembly {
                 application.recurring(), store, new RecurringEngine.Parts(source, unitOfWork, watch, environment));
         var sagas = application.sagas().isEmpty() ? null : newSagaEngine();
         var subscriptions = new ArrayList<Subscription>(application.subscriptions());
-        if (sagas != null) subscriptions.addAll(sagas.subscriptions());
+        if (sagas != null) subscriptions.addAll(sagas.subscriptions(types));
+        subscriptions.replaceAll(each -> QueueSubscription.from(each).resolvedBy(types));
         this.consumers = newConsumers(subscriptions, listeners);
         var projections = newEventEngine(types);
         this.events = projections == null ? null : projections.events();

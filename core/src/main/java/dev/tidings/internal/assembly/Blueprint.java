@@ -7,12 +7,14 @@ import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.description.ServiceDescription;
+import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.saga.SagaEngine;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that an application has told the builder, which documents each component. Immutable. */
@@ -45,6 +48,7 @@ public record Blueprint(Ports ports, Application application, Observers observer
     /** The application's own messages and code. */
     public record Application(
             URI source,
+            MessageTypes eventClasses,
             Collection<Class<?>> types,
             Collection<QueueSubscription> subscriptions,
             List<Saga<?>> sagas,
@@ -52,7 +56,8 @@ public record Blueprint(Ports ports, Application application, Observers observer
             List<Recurring> recurring) {
 
         public Application {
-            types = List.copyOf(types);
+            types = Stream.concat(types.stream(), eventClasses.all().stream().<Class<?>>map(MessageType::javaClass))
+                    .toList();
             subscriptions = List.copyOf(subscriptions);
             sagas = List.copyOf(sagas);
             projections = List.copyOf(projections);
@@ -68,11 +73,11 @@ public record Blueprint(Ports ports, Application application, Observers observer
             all.addAll(SagaEngine.published(sagas));
             all.addAll(recurringTypes());
             all.addAll(projectedTypes());
-            return MessageTypes.of(all);
+            return eventClasses.resolve(all);
         }
 
         ServiceDescription.Types namedTypes() {
-            return new ServiceDescription.Types(types, recurringTypes(), projectedTypes());
+            return new ServiceDescription.Types(eventClasses, types, recurringTypes(), projectedTypes());
         }
 
         private List<Class<?>> recurringTypes() {
@@ -88,6 +93,7 @@ public record Blueprint(Ports ports, Application application, Observers observer
         /** Subscriptions check their own types. */
         void requireTypesFit(MessageFormat format, MessageTypes all) {
             format.requireWritable(all);
+            all.resolve(projectedTypes()).all().forEach(EventEngine::requireRecord);
             for (var projection : projections)
                 format.requireReadable(MessageTypes.of(projection.handlers().keySet()));
             SagaEngine.states(sagas).forEach(format::requireStorable);

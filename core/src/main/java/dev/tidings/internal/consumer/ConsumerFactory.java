@@ -61,7 +61,7 @@ final class ConsumerFactory {
         var gates = gatesOf(subscription);
 
         // intake
-        var bare = BareMessages.of(subscription, subscription.bareRules(), parts.format(), environment);
+        var bare = BareMessages.of(subscription, types, subscription.bareRules(), parts.format(), environment);
         var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
         var reader = new MessageReader(parts.format(), types, parts.limits(), bare, raw);
         var returns = unhandled == null
@@ -75,7 +75,7 @@ final class ConsumerFactory {
                 : new Postponement(subscription.isBlocking(), once, unhandled.messages());
 
         // pipeline
-        var handlers = Handlers.of(queue, subscription.handlings(), parts.answers(), parts.format())
+        var handlers = Handlers.of(queue, types, subscription.handlings(), parts.answers(), parts.format())
                 .and(subscription.patternHandlings(), parts.format());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing());

@@ -95,6 +95,7 @@ public final class Consumers {
         var subscriptions = declared.stream().map(QueueSubscription::from).toList();
         for (var subscription : subscriptions) {
             parts.format().requireReadable(subscription.types());
+            subscription.reach().bindings().requireReachable(subscription);
             if (subscription.isBroadcast()) Broadcast.requireFit(subscription);
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
@@ -140,7 +141,8 @@ public final class Consumers {
                 : Topology.empty().queue(subscription.queue());
         topology = topology.queue(subscription.deadLetterQueue());
         for (var type : subscription.types().all())
-            if (type.isBound()) topology = topology.bind(type.exchange(), type.routingKey(), subscription.queue());
+            for (var key : subscription.keysOf(type))
+                topology = topology.bind(type.exchange(), key, subscription.queue());
         for (var each : subscription.patterns())
             topology = topology.bind(each.exchange(), each.pattern(), subscription.queue());
         return topology;

@@ -7,7 +7,6 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
-import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Announcements;
 import dev.tidings.spi.store.Announcements.Announcement;
 import java.net.URI;
@@ -130,7 +129,7 @@ public final class ContractAnnouncer {
     private Stream<Reading> readings(Subscription subscription) {
         var queue = subscription.queue();
         return Stream.concat(
-                MessageTypes.of(subscription.handled()).all().stream().map(type -> reading(queue, type)),
+                QueueSubscription.from(subscription).types().all().stream().map(type -> reading(queue, type)),
                 QueueSubscription.from(subscription).patterns().stream()
                         .map(pattern -> new Reading(queue, pattern.announced(), "any", "")));
     }
@@ -139,7 +138,7 @@ public final class ContractAnnouncer {
     private Reading reading(String queue, MessageType type) {
         var contract = "";
         try {
-            contract = contracts.describe(type, format);
+            if (!type.isEventClass()) contract = contracts.describe(type, format);
         } catch (RuntimeException e) {
             log.warn("cannot describe contract, queue={} type={}: {}", queue, type.name(), e.toString());
         }

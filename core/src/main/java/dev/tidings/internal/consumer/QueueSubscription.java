@@ -20,6 +20,7 @@ import dev.tidings.internal.consumer.pipeline.Handling;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.PatternHandlings;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
 import java.time.Duration;
@@ -132,6 +133,25 @@ public final class QueueSubscription implements Subscription {
         return new QueueSubscription(queue, handlers, more, settings, reach);
     }
 
+    @Override
+    public QueueSubscription routingKeys(Class<?> type, String... keys) {
+        return with(reach.bindings().and(Map.of(type, List.of(keys))));
+    }
+
+    /** Returns the subscription with the event classes and the placeholders of its application. */
+    public QueueSubscription resolvedBy(MessageTypes known) {
+        return with(new TypeBindings(known, reach.bindings().chosen()));
+    }
+
+    private QueueSubscription with(TypeBindings bindings) {
+        return new QueueSubscription(queue, handlers, patterns, settings, reach.boundBy(bindings));
+    }
+
+    /** Returns the keys with which the queue is bound for one of its types. */
+    public List<String> keysOf(MessageType type) {
+        return reach.bindings().keysOf(type);
+    }
+
     PatternHandlings patternHandlings() {
         return patterns;
     }
@@ -210,6 +230,11 @@ public final class QueueSubscription implements Subscription {
     @Override
     public QueueSubscription assumeSource(URI source, Class<?>... types) {
         return with(settings.bare(bareRules().source(source, types)));
+    }
+
+    @Override
+    public QueueSubscription alwaysBare() {
+        return with(settings.bare(bareRules().always()));
     }
 
     BareRules bareRules() {
@@ -372,7 +397,7 @@ public final class QueueSubscription implements Subscription {
     }
 
     /** Returns the types that have a handler here. */
-    MessageTypes types() {
-        return MessageTypes.of(handlers.keySet());
+    public MessageTypes types() {
+        return reach.bindings().known().resolve(handlers.keySet());
     }
 }

@@ -8,21 +8,25 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The instances that the messages of a subscription reach, and the addresses that its replies may reach.
+ * The messages that reach a subscription, the instances that they reach, and the addresses that its replies may reach.
  *
  * @param isBroadcast whether each instance gets every message
  * @param whenMissed empty unless it is a broadcast
  */
-record Reach(boolean isBroadcast, List<Runnable> whenMissed, AllowedReplies replies) {
+record Reach(boolean isBroadcast, List<Runnable> whenMissed, AllowedReplies replies, TypeBindings bindings) {
 
-    static final Reach DEFAULT = new Reach(false, List.of(), AllowedReplies.TEMPORARY);
+    static final Reach DEFAULT = new Reach(false, List.of(), AllowedReplies.TEMPORARY, TypeBindings.DEFAULT);
+
+    Reach boundBy(TypeBindings other) {
+        return new Reach(isBroadcast, whenMissed, replies, other);
+    }
 
     Reach broadcast(Collection<Runnable> more) {
-        return new Reach(true, with(more), replies);
+        return new Reach(true, with(more), replies, bindings);
     }
 
     Reach replyingTo(Collection<String> addresses) {
-        return new Reach(isBroadcast, whenMissed, replies.and(new AllowedReplies(Set.copyOf(addresses))));
+        return new Reach(isBroadcast, whenMissed, replies.and(new AllowedReplies(Set.copyOf(addresses))), bindings);
     }
 
     /** @throws ConfigurationException if only one is a broadcast; the handlers of the other would lose their guarantee */
@@ -30,7 +34,8 @@ record Reach(boolean isBroadcast, List<Runnable> whenMissed, AllowedReplies repl
         if (isBroadcast != other.isBroadcast)
             throw new ConfigurationException("Subscription " + queue + ": only some of its handlers are a broadcast."
                     + " Make all of them a broadcast, or give these a queue of their own.");
-        return new Reach(isBroadcast, with(other.whenMissed), replies.and(other.replies));
+        return new Reach(
+                isBroadcast, with(other.whenMissed), replies.and(other.replies), bindings.and(other.bindings.chosen()));
     }
 
     private List<Runnable> with(Collection<Runnable> more) {

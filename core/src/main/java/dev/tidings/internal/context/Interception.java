@@ -138,6 +138,7 @@ public final class Interception {
                 || (before.id() != null && !before.id().equals(after.id()))
                 || (before.time() != null && after.time() == null)
                 || (before.subject() != null && after.subject() == null)
+                || (before.routingKey() != null && after.routingKey() == null)
                 || (before.correlation() != null && after.correlation() == null)
                 || !after.extensions().keySet().containsAll(before.extensions().keySet()))
             throw new IllegalStateException(interceptor.getClass().getName()

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The queues, published types and saga steps of an application, without the types of Tidings itself. Immutable. */
 public final class ServiceDescription {
 
+    private final MessageTypes known;
     private final List<Queue> queues = new ArrayList<>();
     private final List<SagaStep> steps = new ArrayList<>();
     private final List<MessageType> declared = new ArrayList<>();
@@ -31,16 +32,21 @@ public final class ServiceDescription {
     /**
      * The types that an application names outside its subscriptions and sagas.
      *
+     * @param known has its event classes and placeholders
      * @param registered may include types that it only reads, because Spring registers each type that it finds
      * @param recurring those of its recurring messages
      * @param projected those that its projections read
      */
     public record Types(
-            Collection<Class<?>> registered, Collection<Class<?>> recurring, Collection<Class<?>> projected) {}
+            MessageTypes known,
+            Collection<Class<?>> registered,
+            Collection<Class<?>> recurring,
+            Collection<Class<?>> projected) {}
 
     /** @param subscriptions those of the sagas too */
     public ServiceDescription(
             Collection<? extends Subscription> subscriptions, Collection<Saga<?>> sagas, Types types) {
+        this.known = types.known();
         var sent = new HashSet<>(types.recurring());
         var read = new HashSet<>(types.projected());
         var sagaOfQueue = new HashMap<String, String>();
@@ -64,18 +70,19 @@ public final class ServiceDescription {
             if (type.kind() != MessageType.Kind.REPLY && !readNames.contains(type.name())) declared.add(type);
     }
 
-    private static Queue queue(QueueSubscription subscription, @Nullable String saga) {
+    private Queue queue(QueueSubscription subscription, @Nullable String saga) {
         var bindings = new ArrayList<Binding>();
         for (var type : typesOf(subscription.handled()))
-            bindings.add(new Binding(type.name(), type.exchange(), type.isBound() ? type.routingKey() : ""));
+            for (var key : type.isBound() ? subscription.keysOf(type) : List.of(""))
+                bindings.add(new Binding(type.name(), type.exchange(), key));
         for (var each : subscription.patterns()) bindings.add(new Binding("", each.exchange(), each.pattern()));
         return new Queue(subscription.queue(), saga, !subscription.isBroadcast(), List.copyOf(bindings));
     }
 
     /** Reads each class alone, because two queues may read one type as different records. */
-    private static List<MessageType> typesOf(Collection<Class<?>> classes) {
+    private List<MessageType> typesOf(Collection<Class<?>> classes) {
         return classes.stream()
-                .flatMap(each -> MessageTypes.of(each).all().stream())
+                .flatMap(each -> known.resolve(List.of(each)).all().stream())
                 .filter(type -> !isOfTidings(type))
                 .sorted(comparing(MessageType::name))
                 .toList();

@@ -75,6 +75,7 @@ final class EventCodec {
 
     private EventContent write(Record event, @Nullable Correlation correlation, MessageFormat writing) {
         var type = types.typeOf(event.getClass());
+        EventEngine.requireRecord(type);
         var data = writing.encodeData(event);
         if (data.length() > LONGEST_DATA)
             throw new IllegalArgumentException(type.name() + ": the data has " + data.length()
@@ -119,6 +120,7 @@ final class EventCodec {
             throw new ConfigurationException("Event " + stored.version() + " of stream " + stored.stream()
                     + " has the type " + content.type() + ", which is not registered. Add its record with"
                     + " Tidings.builder().types(…), and keep it as long as there are such events.");
+        EventEngine.requireRecord(type);
         Record data = reading.decodeData(content.data(), type, content.dataschema());
         var from =
                 content.source().equals(source.toString()) ? usualSource : EventSource.read(content.source(), source);

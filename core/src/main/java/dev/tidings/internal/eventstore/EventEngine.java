@@ -8,6 +8,7 @@ import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Environment;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Store;
@@ -106,11 +107,18 @@ public final class EventEngine {
                         && other.settings().version() < projection.settings().version());
     }
 
+    /** @throws ConfigurationException for an event class, because nothing checks that its values read back */
+    public static void requireRecord(MessageType type) {
+        if (type.isEventClass())
+            throw new ConfigurationException(type.javaClass().getName()
+                    + " has an EventClass, but the event store and its projections need a record with @EventType.");
+    }
+
     /** Adds the erasure, which is an event of Tidings itself. */
     private static MessageTypes readable(MessageTypes types) {
         var all = new ArrayList<Class<?>>(List.of(PersonErased.class));
-        for (var type : types.all()) all.add(type.dataClass());
-        return MessageTypes.of(all);
+        for (var type : types.all()) all.add(type.javaClass());
+        return types.resolve(all);
     }
 
     public EventStore events() {

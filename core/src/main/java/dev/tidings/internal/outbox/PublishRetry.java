@@ -56,11 +56,16 @@ final class PublishRetry {
                         : Optional.empty();
             case PublishOutcome.Unroutable(var exchange, var key) ->
                 Optional.of(
-                        exchange.isEmpty() && row.age().compareTo(patience) > 0
+                        isReplyToSaga(exchange, key) && row.age().compareTo(patience) > 0
                                 ? givenUp(row, key, patience)
                                 : held(row, unroutable(exchange, key)));
             case PublishOutcome.Refused(var reason) -> Optional.of(held(row, reason));
         };
+    }
+
+    /** An event or a command for a queue keeps waiting, and keeps its place in the order. */
+    private static boolean isReplyToSaga(String exchange, String queue) {
+        return exchange.isEmpty() && queue.startsWith("saga.") && queue.endsWith(".replies");
     }
 
     private static String unroutable(String exchange, String key) {

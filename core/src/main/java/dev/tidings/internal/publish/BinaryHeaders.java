@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BinaryHeaders {
 
+    /** Spring AMQP's header for the class of the data. */
+    public static final String TYPE_ID = "__TypeId__";
+
     private static final String PREFIX = "cloudEvents_";
     private static final String OTHER_PREFIX = "cloudEvents:";
 
@@ -50,6 +53,11 @@ public final class BinaryHeaders {
         message.extensions().forEach((name, value) -> put(headers, name, value));
         headers.putAll(others);
         headers.putAll(type.headers());
+        if (type.isEventClass())
+            headers.replace(
+                    TYPE_ID,
+                    type.javaClass().getName(),
+                    message.data().getClass().getName());
         int bytes = 0;
         for (var header : headers.entrySet())
             bytes += header.getKey().length() + header.getValue().toString().getBytes(UTF_8).length;
@@ -61,13 +69,16 @@ public final class BinaryHeaders {
 
     /** Returns whether the headers hold attributes. */
     public static boolean areIn(MessageProperties properties) {
-        for (var name : properties.headers().keySet())
-            if (name.startsWith(PREFIX) || name.startsWith(OTHER_PREFIX)) return true;
+        for (var name : properties.headers().keySet()) if (isAttribute(name)) return true;
         return false;
     }
 
+    public static boolean isAttribute(String header) {
+        return header.startsWith(PREFIX) || header.startsWith(OTHER_PREFIX);
+    }
+
     /** Returns null if the headers name no type. */
-    static @Nullable String typeIn(MessageProperties properties) {
+    public static @Nullable String typeIn(MessageProperties properties) {
         var type = properties.text(PREFIX + "type");
         return type != null ? type : properties.text(OTHER_PREFIX + "type");
     }

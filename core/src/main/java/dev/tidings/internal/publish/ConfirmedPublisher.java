@@ -8,6 +8,7 @@ import dev.tidings.Publisher;
 import dev.tidings.TidingsException;
 import dev.tidings.UnconfirmedException;
 import dev.tidings.UnroutableException;
+import dev.tidings.internal.publish.MessageFactory.Routed;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.PendingMessage;
@@ -38,11 +39,11 @@ final class ConfirmedPublisher implements Publisher, PublishStrategy {
 
     @Override
     public <T extends Record> Message<T> publish(T event, PublishOptions options) {
-        var message = factory.message(event, options);
-        var pending = factory.pending(List.of(message), null).getFirst();
+        var routed = factory.message(event, options);
+        var pending = factory.pending(List.of(routed), null).getFirst();
         var failure = failure(pending, await(pending, broker.publish(pending.message())));
         if (failure != null) throw failure;
-        return message;
+        return routed.message();
     }
 
     @Override
@@ -52,7 +53,7 @@ final class ConfirmedPublisher implements Publisher, PublishStrategy {
                 events.stream().map(event -> factory.message(event, each)).toList();
         // Encodes all messages before it sends the first, because one may be invalid.
         publishConfirmed(factory.pending(messages, null));
-        return messages;
+        return messages.stream().map(Routed::message).toList();
     }
 
     /** Publishes before the commit. If the commit then fails, the messages are published without their change. */

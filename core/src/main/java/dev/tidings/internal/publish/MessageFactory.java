@@ -2,6 +2,7 @@ package dev.tidings.internal.publish;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
+import dev.tidings.EventClass;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
@@ -36,6 +37,7 @@ final class MessageFactory {
     private final Interception interception;
     private final Environment environment;
     private final TimeOrderedIds ids;
+    private final RoutingKeys keys;
     private final PublishedTypes published = new PublishedTypes();
 
     MessageFactory(
@@ -47,6 +49,7 @@ final class MessageFactory {
             Environment environment) {
         this.source = source;
         this.types = types;
+        this.keys = new RoutingKeys(types);
         this.format = format;
         this.tracing = tracing;
         this.interception = interception;
@@ -54,16 +57,19 @@ final class MessageFactory {
         this.ids = new TimeOrderedIds(environment::now, environment.random());
     }
 
+    /** A message that is not encoded yet. Its data may be a carrier. */
+    record Routed<T>(Message<T> message, MessageType type, String routingKey) {}
+
     /** Creates a message. Without a correlation in the options, it starts a new chain. */
-    <T extends Record> Message<T> message(T data, PublishOptions given) {
-        var type = types.typeOf(data.getClass());
+    <T extends Record> Routed<T> message(T data, PublishOptions given) {
+        var type = types.typeOfData(data);
         var options = interception.publishing(data, given);
         // One reading for id and time: an inbox then needs only one row and one lookup.
         var now = environment.now().truncatedTo(ChronoUnit.MICROS);
         var id = options.id() != null ? options.id() : ids.next(now).toString();
         var correlation = options.correlation();
         var traced = tracing.created(type.name(), id, correlation);
-        return Message.builder(id, source, type.name(), data)
+        var message = Message.builder(id, source, type.name(), data)
                 .time(options.time() != null ? options.time() : now)
                 .subject(options.subject() != null ? options.subject() : type.subjectOf(data))
                 .dataschema(type.dataschema())
@@ -71,10 +77,11 @@ final class MessageFactory {
                 .causationId(correlation == null ? null : correlation.causationId())
                 .extensions(extensions(options, traced))
                 .build();
+        return new Routed<>(message, type, keys.of(type, options.routingKey()));
     }
 
     /** Creates a message for later. Its generated id holds the due time, because a retention counts from that time. */
-    <T extends Record> Message<T> scheduled(T data, Instant due, PublishOptions options) {
+    <T extends Record> Routed<T> scheduled(T data, Instant due, PublishOptions options) {
         boolean getsDueId = options.id() == null && due.isAfter(environment.now()) && due.isBefore(LATEST_ID);
         return message(data, (getsDueId ? options.id(ids.at(due).toString()) : options).time(due));
     }
@@ -104,25 +111,25 @@ final class MessageFactory {
      * @param transaction supplies the connection for the keys of personal data; null if there is none
      * @throws IllegalArgumentException if no subscriber could read one of them
      */
-    List<PendingMessage> pending(
-            List<? extends Message<? extends Record>> messages, @Nullable Supplier<Connection> transaction) {
+    List<PendingMessage> pending(List<? extends Routed<?>> messages, @Nullable Supplier<Connection> transaction) {
         var writing = transaction == null ? format : format.in(transaction);
         return messages.stream().map(message -> pending(message, writing)).toList();
     }
 
-    private PendingMessage pending(Message<? extends Record> message, MessageFormat writing) {
-        var type = types.typeOf(message.data().getClass());
+    private PendingMessage pending(Routed<?> routed, MessageFormat writing) {
+        Message<?> message = routed.message();
+        if (message.data() instanceof EventClass.Carrier(var event)) message = message.withData(event);
+        var type = routed.type();
         published.note(type);
         var requester = type.kind() == MessageType.Kind.REPLY ? ReplyAddress.on(message) : null;
         if (requester != null) return requester.pending(reply(message, type, writing, requester));
         return new PendingMessage(
-                outgoing(message, type, writing, routingKey(message, type), type.isBinary()),
+                outgoing(message, type, writing, routingKey(routed), type.isBinary()),
                 message.subject(),
                 type.mustRoute());
     }
 
-    private OutgoingMessage reply(
-            Message<? extends Record> message, MessageType type, MessageFormat writing, ReplyAddress requester) {
+    private OutgoingMessage reply(Message<?> message, MessageType type, MessageFormat writing, ReplyAddress requester) {
         try {
             return outgoing(message, type, writing, requester.routingKey(), type.isBinary() || requester.isBare());
         } catch (ConfigurationException e) {
@@ -132,11 +139,7 @@ final class MessageFactory {
     }
 
     private OutgoingMessage outgoing(
-            Message<? extends Record> message,
-            MessageType type,
-            MessageFormat writing,
-            String routingKey,
-            boolean isBinary) {
+            Message<?> message, MessageType type, MessageFormat writing, String routingKey, boolean isBinary) {
         var encoded = isBinary ? writing.encodeBinary(message) : writing.encode(message);
         var headers = interception.propagation().withHeaders(traceHeaders(message), message);
         var properties = new MessageProperties(
@@ -152,8 +155,9 @@ final class MessageFactory {
         return new OutgoingMessage(type.exchange(), routingKey, properties, encoded.body());
     }
 
-    private static String routingKey(Message<?> message, MessageType type) {
-        if (type.kind() != MessageType.Kind.REPLY) return type.routingKey();
+    private static String routingKey(Routed<?> routed) {
+        if (routed.type().kind() != MessageType.Kind.REPLY) return routed.routingKey();
+        var message = routed.message();
         var queue = message.extensions().get(ReturnAddress.QUEUE);
         if (queue == null)
             throw new IllegalArgumentException(

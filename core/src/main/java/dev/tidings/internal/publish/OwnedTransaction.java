@@ -9,6 +9,7 @@ import dev.tidings.ScheduledMessage;
 import dev.tidings.Transaction;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.MessageFactory.Routed;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.PostgresDriver;
 import dev.tidings.spi.DatabaseOutage.Query;
@@ -139,14 +140,14 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
                 .toList());
     }
 
-    private <T extends Record> List<Message<T>> hold(List<Message<T>> more) {
+    private <T extends Record> List<Message<T>> hold(List<Routed<T>> more) {
         var encoded = pending(more);
         if (!isMuted) messages.addAll(encoded);
         if (beforeEach != null) release(beforeEach);
-        return more;
+        return more.stream().map(Routed::message).toList();
     }
 
-    private List<PendingMessage> pending(List<? extends Message<? extends Record>> more) {
+    private List<PendingMessage> pending(List<? extends Routed<?>> more) {
         writes++;
         return UsedKeys.in(this, () -> requireNonNull(factory).pending(more, this));
     }
@@ -159,9 +160,9 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     @Override
     public <T extends Record> ScheduledMessage<T> schedule(Instant due, T event, PublishOptions options) {
         var exact = due.truncatedTo(ChronoUnit.MICROS);
-        var message = requireNonNull(factory).scheduled(event, exact, options);
-        if (!isMuted) strategy().schedule(pending(List.of(message)).getFirst(), exact, this);
-        return new ScheduledMessage<>(message, exact);
+        var routed = requireNonNull(factory).scheduled(event, exact, options);
+        if (!isMuted) strategy().schedule(pending(List.of(routed)).getFirst(), exact, this);
+        return new ScheduledMessage<>(routed.message(), exact);
     }
 
     @Override

@@ -71,11 +71,11 @@ public final class Requests implements Requester {
         if (UsedKeys.isWorkRunning() || transactions.isActive()) throw insideTransaction(command);
         long deadline = environment.nanoTime() + timeout.toNanos();
         var types = repliesByCommand.computeIfAbsent(command.getClass(), this::repliesTo);
-        var message = factory.message(command, options);
-        var pending = factory.pending(List.of(message), null).getFirst();
+        var routed = factory.message(command, options);
+        var pending = factory.pending(List.of(routed), null).getFirst();
         if (broker.status() instanceof BrokerStatus.Stopped)
             throw new NotPublishedException("request " + pending + ": not sent: Tidings is not started, or is closed");
-        try (var awaited = replies.expect(keyOf(message), pending, deadline)) {
+        try (var awaited = replies.expect(keyOf(routed.message()), pending, deadline)) {
             send(pending, awaited);
             return (R) read(awaited.reply(deadline, timeout), types, pending);
         }

@@ -32,6 +32,13 @@ public final class RecordAdvice {
                 + fields.stream().map(field -> "val " + field.getName() + ": …").collect(joining(", ", "(", ")"));
     }
 
+    /** Returns the other remedy for the class of an event, in the form of {@link #on}. */
+    public static String orEventClass(Class<?> type) {
+        if (type.isEnum() || type.isArray() || isOfJdk(type)) return "";
+        return ". Or declare it as an event without annotations: EventClass.of(" + type.getSimpleName()
+                + ".class, name)";
+    }
+
     /** Returns the fields of an instance, the inherited ones first. Leaves out those of the JDK's classes. */
     public static List<Field> fieldsOf(Class<?> type) {
         var fields = new ArrayList<Field>();

@@ -2,13 +2,12 @@ package dev.tidings.internal.recurring;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Recurring;
+import dev.tidings.ReplyType;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.MessageType;
-import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Store;
 import java.net.URI;
@@ -34,7 +33,7 @@ public final class RecurringEngine {
     public RecurringEngine(List<Recurring> all, @Nullable Store store, Parts parts) {
         for (var recurring : all) {
             var name = recurring.name();
-            if (MessageTypes.of(recurring.type()).typeOf(recurring.type()).kind() == MessageType.Kind.REPLY)
+            if (recurring.type().isAnnotationPresent(ReplyType.class))
                 throw new ConfigurationException("Recurring message " + name + " has the reply "
                         + recurring.type().getName() + " as its type. Use an event or a command.");
             var ticker = new Ticker(recurring, positions(store, name), parts);

@@ -1,5 +1,6 @@
 package dev.tidings.internal.saga;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.util.ArrayList;
@@ -108,13 +109,18 @@ final class Flowchart<S extends Record> {
         return ending == null ? otherwise : types(ending.event());
     }
 
+    /** A definition does not know the name that its application gives to an event class. */
     private static String types(Class<?> declared) {
-        return String.join(
-                "<br/>",
-                MessageTypes.of(declared).all().stream()
-                        .map(MessageType::name)
-                        .sorted()
-                        .toList());
+        try {
+            return String.join(
+                    "<br/>",
+                    MessageTypes.of(declared).all().stream()
+                            .map(MessageType::name)
+                            .sorted()
+                            .toList());
+        } catch (ConfigurationException e) {
+            return declared.getSimpleName();
+        }
     }
 
     private void line(String line) {

@@ -10,6 +10,7 @@ import dev.tidings.internal.retention.Horizon;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
@@ -81,9 +82,9 @@ public final class SagaEngine {
     }
 
     /** Returns the subscriptions for start events and for replies. */
-    public List<Subscription> subscriptions() {
+    public List<Subscription> subscriptions(MessageTypes types) {
         return sagas.values().stream()
-                .flatMap(versions -> versions.subscriptions(mayShare).stream())
+                .flatMap(versions -> versions.subscriptions(mayShare, types).stream())
                 .toList();
     }
 

@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.Place;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.KeptContext;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
+import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.publish.UnitOfWork;
@@ -18,6 +20,8 @@ import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
+import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.SagaStore;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,11 +91,23 @@ final class SagaVersions {
      *
      * @param mayShare false if interceptors or a context surround each transaction
      */
-    List<Subscription> subscriptions(boolean mayShare) {
+    List<Subscription> subscriptions(boolean mayShare, MessageTypes types) {
         var all = new ArrayList<Subscription>();
-        all.add(starts(versions.lastEntry().getValue(), mayShare));
+        all.add(fittedTo(types, starts(versions.lastEntry().getValue(), mayShare)));
         for (var process : versions.values()) all.add(replies(process, mayShare));
         return all;
+    }
+
+    /** The publisher of an event class may still use Spring AMQP. The saga's key detects its duplicates. */
+    private Subscription fittedTo(MessageTypes types, Subscription starts) {
+        var events = types.resolve(starts.handled()).all();
+        for (var event : events)
+            if (!event.isBound() && !event.routingKey().equals(starts.queue()))
+                throw new ConfigurationException("Saga " + name + " begins with " + event.name()
+                        + ", which goes straight to the queue " + event.routingKey() + ". Give the event an exchange.");
+        return events.stream().anyMatch(MessageType::isEventClass)
+                ? starts.typeFrom(Place.header(BinaryHeaders.TYPE_ID))
+                : starts;
     }
 
     private <S extends Record> Subscription starts(SagaProcess<S> newest, boolean mayShare) {

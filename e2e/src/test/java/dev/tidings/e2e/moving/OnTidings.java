@@ -33,7 +33,7 @@ final class OnTidings {
             String service, URI broker, EmbeddedDatabase database, Function<JdbcClient, Books> books) {
         Class<?> handlers = switch (service) {
             case "customers" -> Customers.class;
-            case "orders" -> Orders.class;
+            case "orders" -> WithOwnClasses.Orders.class;
             default -> Billing.class;
         };
         return new SpringApplicationBuilder(Application.class, handlers)
@@ -51,6 +51,8 @@ final class OnTidings {
                         "--spring.datasource.url=" + database.jdbcUrl(),
                         "--spring.datasource.username=" + database.user(),
                         "--spring.datasource.password=" + database.password(),
+                        "--tidings.scan-packages="
+                                + (service.equals("orders") ? "com.acme" : OnTidings.class.getPackageName()),
                         "--tidings.broker.uri=" + broker,
                         "--tidings.store.schema=" + service);
     }
@@ -59,7 +61,6 @@ final class OnTidings {
     @Configuration(proxyBeanMethods = false)
     static class Application {}
 
-    // snippet: moved-types
     @EventType(value = "customer.created", exchange = "customers")
     @BinaryMode(headers = "__TypeId__=com.acme.Customer")
     record Customer(long id, String email, Instant since) {}
@@ -71,7 +72,6 @@ final class OnTidings {
     @EventType(value = "order.gift-added", exchange = "orders", routingKey = "gift")
     @BinaryMode(headers = "__TypeId__=com.acme.Gift")
     record Gift(long customerId, String email) {}
-    // end
 
     /** A listener with one parameter type needs no header. */
     @EventType(value = "invoice.sent", exchange = "billing", routingKey = "sent")
@@ -104,19 +104,6 @@ final class OnTidings {
             books.note("invoice", invoice.customerId(), invoice.total());
         }
     }
-
-    // snippet: orders-on-tidings
-    @Component
-    record Orders(Books books, Publisher publisher) {
-
-        @Subscribe(queue = "orders.customers")
-        void on(Customer customer) {
-            books.note("customer", customer.id(), customer.email(), customer.since());
-            publisher.publish(new Gift(customer.id(), customer.email()));
-            publisher.publish(new Order(customer.id(), new BigDecimal("9.90")));
-        }
-    }
-    // end
 
     @Component
     record Billing(Books books, Publisher publisher) {

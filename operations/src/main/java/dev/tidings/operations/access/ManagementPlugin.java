@@ -1,12 +1,12 @@
 package dev.tidings.operations.access;
 
+import dev.tidings.internal.text.KeyPattern;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -69,15 +69,7 @@ public final class ManagementPlugin {
 
     /** Returns whether the pattern of a binding matches. A star stands for one word, a hash for any number of words. */
     static boolean matches(String pattern, String routingKey) {
-        var expression = new StringBuilder();
-        for (var word : pattern.split("\\.", -1))
-            expression.append(
-                    switch (word) {
-                        case "*" -> "\\.[^.]*";
-                        case "#" -> "(\\.[^.]*)*";
-                        default -> "\\." + Pattern.quote(word);
-                    });
-        return Pattern.matches(expression.toString(), "." + routingKey);
+        return new KeyPattern(pattern).overlaps(routingKey);
     }
 
     private JsonNode ask(String path) throws UnreachableException {

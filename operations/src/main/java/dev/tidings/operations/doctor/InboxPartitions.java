@@ -33,7 +33,8 @@ final class InboxPartitions implements Check {
                 about(),
                 "has no partition for "
                         + missing.stream().map(LocalDate::toString).collect(Collectors.joining(", ")),
-                "Services that subscribe create them every minute. Start one, or see its log. Until then the"
+                "Services that subscribe create them every minute, unless tidings.store.freeze-partitions is set."
+                        + " Start one, or see its log. Until then the"
                         + " messages of these days go to inbox_rest, which works but grows."));
     }
 }

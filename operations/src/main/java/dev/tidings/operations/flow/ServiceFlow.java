@@ -2,6 +2,7 @@ package dev.tidings.operations.flow;
 
 import dev.tidings.Pauses.Pause;
 import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.internal.text.KeyPattern;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +60,11 @@ public record ServiceFlow(
             if (isPattern())
                 return !published.exchange().isEmpty()
                         && new RoutePattern(exchange, routingKey)
-                                .matches(published.exchange(), published.routingKey(), published.type());
+                                .overlaps(new RoutePattern(published.exchange(), published.routingKey()));
             return type.equals(published.type())
                     && (exchange.isEmpty()
-                            || (exchange.equals(published.exchange()) && routingKey.equals(published.routingKey())));
+                            || (exchange.equals(published.exchange())
+                                    && new KeyPattern(routingKey).overlaps(published.routingKey())));
         }
     }
 }

@@ -1,10 +1,19 @@
 package dev.tidings.spring.test;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.Message;
+import dev.tidings.MessageProperties;
+import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageFormat.Encoded;
+import dev.tidings.spi.MessageTypes;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +25,13 @@ final class Encodings {
     private final Map<String, Encoding> byId = new ConcurrentHashMap<>();
     private final AtomicLong count = new AtomicLong();
 
-    /** @param number rises with each call of the application */
-    record Encoding(long number, Message<?> message) {}
+    private volatile MessageTypes eventClasses = MessageTypes.of();
+
+    /**
+     * @param number rises with each call of the application
+     * @param asSent returns the message without later changes of its data
+     */
+    record Encoding(long number, Message<?> message, Supplier<Message<?>> asSent) {}
 
     /** Returns a format that notes its messages here, as do the formats that it returns. */
     MessageFormat of(MessageFormat format) {
@@ -25,9 +39,29 @@ final class Encodings {
             var result = call.proceed();
             for (var argument : call.getArguments())
                 if (argument instanceof Message<?> message)
-                    byId.put(message.id(), new Encoding(count.incrementAndGet(), message));
+                    byId.put(
+                            message.id(),
+                            new Encoding(
+                                    count.incrementAndGet(),
+                                    message,
+                                    () -> asSent(message, format, (Encoded) requireNonNull(result))));
+            if (call.getMethod().getName().equals("mapping"))
+                eventClasses = (MessageTypes) requireNonNull(call.getArguments()[0]);
             return result instanceof MessageFormat derived ? of(derived) : result;
         });
+    }
+
+    /** Returns the application's own object while it is unchanged, because its class may have no {@code equals}. */
+    private Message<?> asSent(Message<?> message, MessageFormat format, Encoded sent) {
+        if (eventClasses.named(message.type()) == null
+                || Arrays.equals(format.encodeBinary(message).body(), sent.body())) return message;
+        var headers = BinaryHeaders.of(message.id(), message.source().toString(), message.type(), null);
+        var incoming = new IncomingMessage("", "", "", MessageProperties.none().headers(headers), sent.body());
+        return message.withData(format.decode(incoming, eventClasses).data());
+    }
+
+    MessageTypes eventClasses() {
+        return eventClasses;
     }
 
     @Nullable

@@ -166,7 +166,7 @@ final class RecordingBroker extends ForwardingBroker implements TidingsListener 
                 .sorted(Comparator.comparingLong(Published::round)
                         .thenComparing(Published::due)
                         .thenComparingLong(each -> each.encoding().number()))
-                .<Message<?>>map(each -> each.encoding().message())
+                .<Message<?>>map(each -> each.encoding().asSent().get())
                 .filter(message -> !message.type().equals(FrozenStore.SAGA_TIMEOUT))
                 .toList();
     }

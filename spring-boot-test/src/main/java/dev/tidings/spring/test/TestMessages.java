@@ -3,6 +3,7 @@ package dev.tidings.spring.test;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Command;
+import dev.tidings.EventClass;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Tidings;
@@ -33,13 +34,20 @@ public final class TestMessages {
     private final RecordingBroker broker;
     private final @Nullable TestTables tables;
     private final Settling settling;
+    private final MessageTypes eventClasses;
     private final Semaphore turn = new Semaphore(1, true);
 
-    TestMessages(Tidings tidings, RecordingBroker broker, @Nullable TestTables tables, Settling settling) {
+    TestMessages(
+            Tidings tidings,
+            RecordingBroker broker,
+            @Nullable TestTables tables,
+            Settling settling,
+            MessageTypes eventClasses) {
         this.tidings = tidings;
         this.broker = broker;
         this.tables = tables;
         this.settling = settling;
+        this.eventClasses = eventClasses;
     }
 
     /**
@@ -59,6 +67,16 @@ public final class TestMessages {
         var addressed = data instanceof Command<?> ? withReturnAddress(options) : options;
         if (tables != null && PersonalComponent.isIn(data.getClass())) return deliverThroughOutbox(data, addressed);
         return broker.asAnotherService(() -> tidings.publisher().publish(data, addressed));
+    }
+
+    /** Delivers an object of an {@link EventClass}, as {@link #deliver(Record)} does. */
+    public <T> Message<T> deliver(T event) {
+        return deliver(event, PublishOptions.none());
+    }
+
+    /** Delivers an object of an {@link EventClass} with options. */
+    public <T> Message<T> deliver(T event, PublishOptions options) {
+        return deliver(EventClass.Carrier.wrap(event), options).withData(event);
     }
 
     /** Only a transaction can create the key of a person. */
@@ -163,9 +181,12 @@ public final class TestMessages {
         settling.awaitRest();
     }
 
-    /** Returns the data of all messages that the application has published, as {@link #published(Class)} does. */
+    /**
+     * Returns the data of all messages that the application has published, as {@link #published(Class)} does. An event
+     * that is no record is in an {@link EventClass.Carrier}; {@code published(Object.class)} returns the event itself.
+     */
     public List<Record> published() {
-        return published(Record.class);
+        return published(Object.class).stream().map(EventClass.Carrier::wrap).toList();
     }
 
     /**
@@ -174,7 +195,7 @@ public final class TestMessages {
      *
      * <p>Inside a transaction, the list includes the messages that a commit would publish. No handler gets those.
      *
-     * @param type a record of the application, or a sealed interface of such records
+     * @param type a record or an event class of the application, or a sealed interface of these
      */
     public <T> List<T> published(Class<T> type) {
         return publishedMessages(type).stream().map(Message::data).toList();
@@ -183,7 +204,9 @@ public final class TestMessages {
     /** Returns the messages of {@link #published(Class)} with their attributes, such as id and correlation. */
     @SuppressWarnings("unchecked") // the filter checks the data
     public <T> List<Message<T>> publishedMessages(Class<T> type) {
-        var wanted = type == Record.class ? MessageTypes.of() : MessageTypes.of(type);
+        boolean hasNoName = type.isAssignableFrom(Record.class)
+                || eventClasses.all().stream().anyMatch(each -> each.javaClass().isAssignableFrom(type));
+        var wanted = hasNoName ? MessageTypes.of() : eventClasses.resolve(List.of(type));
         var uncommitted = OpenTransaction.messageIds(tables);
         settling.awaitSuccess();
         var all = broker.published(uncommitted);

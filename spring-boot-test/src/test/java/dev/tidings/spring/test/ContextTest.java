@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
@@ -57,6 +58,33 @@ class ContextTest {
         withoutDatabase
                 .withPropertyValues("tidings.console.enabled=true")
                 .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    public static class Chime {
+        public int times;
+    }
+
+    @Test
+    void a_test_sees_an_object_of_an_event_class_as_it_was_published() {
+        withoutDatabase
+                .withBean(EventClass.class, () -> EventClass.of(Chime.class, "bell.chimed"))
+                .withBean(
+                        Subscription.class,
+                        () -> Subscription.of("bell").on(Chime.class, (message, tx) -> {
+                            var chime = message.data();
+                            if (chime.times > 0) return;
+                            for (chime.times = 1; chime.times <= 2; chime.times++) tx.publish(chime);
+                        }))
+                .run(context -> {
+                    var messages = context.getBean(TestMessages.class);
+
+                    messages.deliver(new Chime());
+
+                    assertThat(messages.published(Chime.class))
+                            .extracting(each -> each.times)
+                            .containsExactly(1, 2);
+                    assertThat(messages.published()).hasSize(2);
+                });
     }
 
     @Test

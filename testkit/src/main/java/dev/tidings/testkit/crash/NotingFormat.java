@@ -65,4 +65,15 @@ final class NotingFormat extends ForwardingFormat {
         written.put(message.id(), message);
         return super.encode(message);
     }
+
+    @Override
+    public Encoded encodeBinary(Message<?> message) {
+        written.put(message.id(), message);
+        return super.encodeBinary(message);
+    }
+
+    @Override
+    public MessageFormat mapping(MessageTypes eventClasses) {
+        return new NotingFormat(super.mapping(eventClasses), written, data);
+    }
 }

@@ -1,11 +1,11 @@
 package dev.tidings.internal.consumer.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.MessageProperties;
 import dev.tidings.Ordering;
-import dev.tidings.Place;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.intake.Lookup.Kind;
 import dev.tidings.internal.publish.BinaryHeaders;
@@ -47,20 +47,29 @@ public final class BareMessages {
     private final @Nullable Lookup id;
     private final @Nullable Lookup subject;
     private final Map<String, URI> sources;
+    private final boolean isAlways;
+    private final MessageTypes handled;
     private final BareTypes types;
     private final Set<String> paths = new HashSet<>(Set.of(SPEC_VERSION));
     private final MessageFormat format;
     private final Environment environment;
     private final AtomicBoolean hasMissedSubject = new AtomicBoolean();
+    private final AtomicBoolean hasSeenOtherType = new AtomicBoolean();
 
     private BareMessages(
-            Subscription subscription, Place type, BareRules rules, MessageFormat format, Environment environment) {
+            Subscription subscription,
+            MessageTypes handled,
+            BareRules rules,
+            MessageFormat format,
+            Environment environment) {
         this.subscription = subscription;
-        this.type = Lookup.of(type);
+        this.type = Lookup.of(requireNonNull(rules.type()));
+        this.isAlways = rules.isAlways();
+        this.handled = handled;
         this.id = rules.id() == null ? null : Lookup.of(rules.id());
         this.subject = rules.subject() == null ? null : Lookup.of(rules.subject());
-        this.sources = rules.sources();
-        this.types = new BareTypes(subscription.queue(), this.type, MessageTypes.of(subscription.handled()));
+        this.sources = rules.sourcesByName(handled);
+        this.types = new BareTypes(subscription.queue(), this.type, handled);
         this.format = format;
         this.environment = environment;
         for (var lookup : Arrays.asList(this.type, id, subject))
@@ -73,14 +82,18 @@ public final class BareMessages {
      * @throws ConfigurationException if the subscription promises a guarantee that its rules cannot keep
      */
     public static @Nullable BareMessages of(
-            Subscription subscription, BareRules rules, MessageFormat format, Environment environment) {
+            Subscription subscription,
+            MessageTypes handled,
+            BareRules rules,
+            MessageFormat format,
+            Environment environment) {
         if (rules.equals(BareRules.NONE)) return null;
         if (rules.type() == null)
             throw refusal(
                     subscription,
-                    "idFrom, subjectFrom and assumeSource apply only to bare messages. Say where their type is, with"
+                    "alwaysBare, idFrom, subjectFrom and assumeSource apply only to bare messages. Say where their type is, with"
                             + " typeFrom(…) or the property type-from.");
-        var bare = new BareMessages(subscription, rules.type(), rules, format, environment);
+        var bare = new BareMessages(subscription, handled, rules, format, environment);
         bare.requireGuarantees();
         // A format that cannot read fields refuses now, and not at the first message.
         format.fields(
@@ -119,16 +132,21 @@ public final class BareMessages {
      */
     IncomingMessage asCloudEvent(IncomingMessage incoming, @Nullable Claimed claim) {
         var theirs = incoming.properties();
-        if (isStructured(theirs.contentType()) || BinaryHeaders.areIn(theirs)) return incoming;
+        if (!isAlways && (isStructured(theirs.contentType()) || BinaryHeaders.areIn(theirs))) {
+            reportOtherType(incoming);
+            return incoming;
+        }
         var fields = format.fields(incoming, paths);
         if (fields.containsKey(SPEC_VERSION)) return incoming;
 
         var name = typeOf(incoming, fields);
         var messageId = idOf(incoming, fields, name, claim);
         var headers = BinaryHeaders.of(messageId, sourceOf(name), name, subjectOf(incoming, fields, name));
-        headers.putAll(theirs.headers());
+        theirs.headers().forEach((header, value) -> {
+            if (!BinaryHeaders.isAttribute(header)) headers.put(header, value);
+        });
         var properties = new MessageProperties(
-                theirs.contentType(),
+                isStructured(theirs.contentType()) ? "application/json" : theirs.contentType(),
                 theirs.contentEncoding(),
                 messageId,
                 theirs.correlationId(),
@@ -139,6 +157,19 @@ public final class BareMessages {
                 headers);
         return new IncomingMessage(
                 incoming.queue(), incoming.exchange(), incoming.routingKey(), properties, incoming.body());
+    }
+
+    private void reportOtherType(IncomingMessage incoming) {
+        var claimed = BinaryHeaders.typeIn(incoming.properties());
+        var value = claimed == null ? null : type.in(incoming, Map.of());
+        var found = value == null ? null : handled.named(types.nameOf(value, incoming));
+        if (found != null && !found.name().equals(claimed) && !hasSeenOtherType.getAndSet(true))
+            log.warn(
+                    "headers and type-from name different types, {} headers={} type-from={}; the headers win."
+                            + " If the publisher has copied them from another message, set always-bare",
+                    subscription.queue(),
+                    LogText.of(claimed),
+                    found.name());
     }
 
     /** Returns the names under which a version without these types has stored their messages. */

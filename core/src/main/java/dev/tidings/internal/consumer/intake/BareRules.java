@@ -7,56 +7,79 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Place;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a subscription for messages without CloudEvents' attributes.
  *
- * @param sources by the name of a type; {@link #ANY_TYPE} for all others
+ * @param sources by the class of a type, the latest last; {@code Object} for all others
+ * @param isAlways whether attributes in headers are ignored
  */
 public record BareRules(
-        @Nullable Place type, @Nullable Place id, @Nullable Place subject, Map<String, URI> sources) {
+        @Nullable Place type,
+        @Nullable Place id,
+        @Nullable Place subject,
+        Map<Class<?>, URI> sources,
+        boolean isAlways) {
 
-    public static final BareRules NONE = new BareRules(null, null, null, Map.of());
+    public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false);
 
     static final String ANY_TYPE = "";
 
     public BareRules {
-        sources = Map.copyOf(sources);
+        sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
     }
 
     public BareRules type(Place place) {
-        return new BareRules(requireNonNull(place, "place"), id, subject, sources);
+        return new BareRules(requireNonNull(place, "place"), id, subject, sources, isAlways);
     }
 
     public BareRules id(Place place) {
-        return new BareRules(type, requireNonNull(place, "place"), subject, sources);
+        return new BareRules(type, requireNonNull(place, "place"), subject, sources, isAlways);
     }
 
     public BareRules subject(Place place) {
-        return new BareRules(type, id, requireNonNull(place, "place"), sources);
+        return new BareRules(type, id, requireNonNull(place, "place"), sources, isAlways);
     }
 
     public BareRules source(URI source, Class<?>... types) {
         if (source.toString().isEmpty() || !AttributeRules.isSource(source))
             throw new ConfigurationException("The source of assumeSource(…) must be a URI of 1 to 1,024 bytes.");
-        var more = new HashMap<>(sources);
-        if (types.length == 0) more.put(ANY_TYPE, source);
-        for (var known : MessageTypes.of(types).all()) more.put(known.name(), source);
-        return new BareRules(type, id, subject, more);
+        var more = new LinkedHashMap<>(sources);
+        if (types.length == 0) more.put(Object.class, source);
+        for (var each : types) more.putLast(each, source);
+        return new BareRules(type, id, subject, more, isAlways);
+    }
+
+    public BareRules always() {
+        return new BareRules(type, id, subject, sources, true);
+    }
+
+    /** Returns the sources by the name of a type; {@link #ANY_TYPE} stands for all others. */
+    Map<String, URI> sourcesByName(MessageTypes known) {
+        var byName = new HashMap<String, URI>();
+        sources.forEach((root, source) -> {
+            if (root == Object.class) byName.put(ANY_TYPE, source);
+            else for (var each : known.resolve(List.of(root)).all()) byName.put(each.name(), source);
+        });
+        return byName;
     }
 
     /** @throws ConfigurationException if both have the same setting with different values */
     public BareRules and(BareRules other, String queue) {
-        var both = new HashMap<>(sources);
-        other.sources.forEach((name, source) -> both.put(name, either(both.get(name), source, "assumeSource", queue)));
+        var both = new LinkedHashMap<>(sources);
+        other.sources.forEach((root, source) -> both.put(root, either(both.get(root), source, "assumeSource", queue)));
         return new BareRules(
                 either(type, other.type, "typeFrom", queue),
                 either(id, other.id, "idFrom", queue),
                 either(subject, other.subject, "subjectFrom", queue),
-                both);
+                both,
+                isAlways || other.isAlways);
     }
 
     private static <T> @Nullable T either(@Nullable T one, @Nullable T other, String setting, String queue) {

@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.consumer.intake.Lookup.Kind;
+import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
@@ -48,6 +49,12 @@ final class BareTypes {
     /** Returns the name of the type that declares this value. Otherwise the value itself is the name. */
     String nameOf(String value, IncomingMessage message) {
         var route = lookup.kind() == Kind.ROUTING_KEY ? Route.of(message) : new Route("", value);
-        return names.getOrDefault(route, value);
+        var exact = names.get(route);
+        if (exact != null || lookup.kind() != Kind.ROUTING_KEY) return exact == null ? value : exact;
+        var matching = names.entrySet().stream()
+                .filter(each -> each.getKey().exchange().equals(route.exchange())
+                        && new KeyPattern(each.getKey().key()).matches(route.key()))
+                .toList();
+        return matching.size() == 1 ? matching.getFirst().getValue() : value;
     }
 }

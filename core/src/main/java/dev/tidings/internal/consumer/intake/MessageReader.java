@@ -7,6 +7,7 @@ import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.store.Claimed;
@@ -15,6 +16,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the messages of one queue. Thread-safe. */
@@ -50,9 +52,12 @@ public final class MessageReader {
         this.limits = limits;
     }
 
-    /** See {@link BareMessages#otherNames}. */
-    List<String> otherNames() {
-        return bare == null ? List.of() : bare.otherNames();
+    /** Returns the names of the handled types, with their {@linkplain BareMessages#otherNames other names}. */
+    List<String> typeNames() {
+        var others = bare == null ? List.<String>of() : bare.otherNames();
+        return Stream.concat(types.all().stream().map(MessageType::name), others.stream())
+                .distinct()
+                .toList();
     }
 
     /** Decodes a message. A failure, even an {@link Error}, is part of the result. */

@@ -12,8 +12,6 @@ import dev.tidings.internal.consumer.concurrency.IsolationGate;
 import dev.tidings.internal.consumer.concurrency.Stopping;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.MessageType;
-import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.Returns;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,9 +81,7 @@ public final class ReturnReader {
     public ReturnReader(
             Subscription subscription, Returns returns, MessageReader messages, Gates gates, Environment environment) {
         this.queue = subscription.queue();
-        var names = MessageTypes.of(subscription.handled()).all().stream().map(MessageType::name);
-        this.types =
-                Stream.concat(names, messages.otherNames().stream()).distinct().toList();
+        this.types = messages.typeNames();
         this.returns = returns;
         this.most = 2 * subscription.concurrency();
         this.messages = messages;

@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.text.LogText;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public record RoutePattern(String exchange, String pattern) {
         if (exchange.isBlank() || isTooLong(exchange) || exchange.chars().anyMatch(Character::isISOControl))
             throw new ConfigurationException("Subscription " + queue + ": invalid exchange '" + LogText.of(exchange)
                     + "'. Name the exchange of the messages, such as user.events.");
-        for (var word : words(pattern))
+        for (var word : pattern.split("\\.", -1))
             if (isTooLong(pattern) || !WORD.matcher(word).matches())
                 throw new ConfigurationException("Subscription " + queue + ": invalid pattern '" + LogText.of(pattern)
                         + "'. Use up to " + MOST_BYTES + " bytes of words with dots between them. * and # must be whole"
@@ -54,40 +55,13 @@ public record RoutePattern(String exchange, String pattern) {
 
     /** Compares the type of a message that was sent straight to its queue, because its routing key is the queue's name. */
     public boolean matches(String exchange, String routingKey, String type) {
-        if (exchange.isEmpty()) return meets(words(type), false);
-        return exchange.equals(this.exchange) && meets(words(routingKey), false);
+        if (exchange.isEmpty()) return new KeyPattern(pattern).matches(type);
+        return exchange.equals(this.exchange) && new KeyPattern(pattern).matches(routingKey);
     }
 
     /** Returns whether some message matches both. */
     public boolean overlaps(RoutePattern other) {
-        return exchange.equals(other.exchange) && meets(words(other.pattern), true);
-    }
-
-    /**
-     * Fills a table of which beginnings of both can stand for the same words. Backtracking would take exponential time
-     * with several {@code #}.
-     */
-    private boolean meets(String[] theirs, boolean arePattern) {
-        var ours = words(pattern);
-        var met = new boolean[ours.length + 2][theirs.length + 2];
-        met[0][0] = true;
-        for (int i = 0; i <= ours.length; i++)
-            for (int j = 0; j <= theirs.length; j++) {
-                if (!met[i][j]) continue;
-                var our = i < ours.length ? ours[i] : null;
-                var their = j < theirs.length ? theirs[j] : null;
-                if ("#".equals(our) || (arePattern && "#".equals(their))) {
-                    met[i + 1][j] = true;
-                    met[i][j + 1] = true;
-                } else if (our != null && their != null) {
-                    met[i + 1][j + 1] |= our.equals("*") || our.equals(their) || (arePattern && their.equals("*"));
-                }
-            }
-        return met[ours.length][theirs.length];
-    }
-
-    private static String[] words(String dotted) {
-        return dotted.split("\\.", -1);
+        return exchange.equals(other.exchange) && new KeyPattern(pattern).overlaps(other.pattern);
     }
 
     @Override

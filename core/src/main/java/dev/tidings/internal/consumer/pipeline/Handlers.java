@@ -9,17 +9,18 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers of one queue, by the record or the pattern that each handles. Immutable. */
+/** The handlers of one queue, by the type or the pattern that each handles. Immutable. */
 public final class Handlers {
 
-    private final Map<Class<?>, Handling.Bound> byRecord;
+    private final Map<String, Handling.Bound> byType;
     private final Map<RoutePattern, Handling.Bound> byPattern;
 
-    private Handlers(Map<Class<?>, Handling.Bound> byRecord, Map<RoutePattern, Handling.Bound> byPattern) {
-        this.byRecord = Map.copyOf(byRecord);
+    private Handlers(Map<String, Handling.Bound> byType, Map<RoutePattern, Handling.Bound> byPattern) {
+        this.byType = Map.copyOf(byType);
         this.byPattern = byPattern;
     }
 
@@ -30,14 +31,18 @@ public final class Handlers {
      * @throws ConfigurationException if a record has two handlers
      */
     public static Handlers of(
-            String queue, Map<Class<?>, Handling> handlings, @Nullable Answers answers, MessageFormat format) {
-        var handlers = new HashMap<Class<?>, Handling.Bound>();
+            String queue,
+            MessageTypes types,
+            Map<Class<?>, Handling> handlings,
+            @Nullable Answers answers,
+            MessageFormat format) {
+        var handlers = new HashMap<String, Handling.Bound>();
         handlings.forEach((type, handling) -> {
             var bound = handling.with(answers, format);
-            for (var known : MessageTypes.of(type).all())
-                if (handlers.put(known.dataClass(), bound) != null)
+            for (var known : types.resolve(List.of(type)).all())
+                if (handlers.put(known.name(), bound) != null)
                     throw new ConfigurationException("Subscription " + queue + " has two handlers for "
-                            + known.dataClass().getName()
+                            + known.javaClass().getName()
                             + ": one for the record and one for its sealed interface. Remove one.");
         });
         return new Handlers(handlers, Map.of());
@@ -47,11 +52,11 @@ public final class Handlers {
     public Handlers and(PatternHandlings patterns, MessageFormat format) {
         var bound = new LinkedHashMap<>(byPattern);
         patterns.byPattern().forEach((pattern, handling) -> bound.put(pattern, handling.with(null, format)));
-        return new Handlers(byRecord, bound);
+        return new Handlers(byType, bound);
     }
 
     Handling.Bound of(Message<?> message) {
-        var bound = byRecord.get(message.data().getClass());
+        var bound = byType.get(message.type());
         if (bound != null) return bound;
         if (message.data() instanceof RawData raw)
             for (var each : byPattern.entrySet())

@@ -77,4 +77,9 @@ public abstract class ForwardingFormat implements MessageFormat {
     public void requireStorable(Class<? extends Record> dataClass) {
         format.requireStorable(dataClass);
     }
+
+    @Override
+    public MessageFormat mapping(MessageTypes eventClasses) {
+        return format.mapping(eventClasses);
+    }
 }

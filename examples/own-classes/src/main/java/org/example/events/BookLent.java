@@ -1,0 +1,26 @@
+package org.example.events;
+
+import org.jspecify.annotations.Nullable;
+import java.util.Date;
+/** A JavaBean, as from a shared jar that knows nothing of Tidings. */
+public class BookLent {
+
+    private String isbn = "";
+    private @Nullable Date due;
+
+    public String getIsbn() {
+        return isbn;
+    }
+
+    public void setIsbn(String isbn) {
+        this.isbn = isbn;
+    }
+
+    public @Nullable Date getDue() {
+        return due;
+    }
+
+    public void setDue(@Nullable Date due) {
+        this.due = due;
+    }
+}

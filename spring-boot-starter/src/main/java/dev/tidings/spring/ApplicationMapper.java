@@ -1,0 +1,112 @@
+package dev.tidings.spring;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.json.EventMapper;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the Jackson mapper that has converted the application's messages so far: that of its converter for Spring AMQP,
+ * or else Spring Boot's, which Spring Cloud Stream uses. All these libraries are optional, in either major version.
+ */
+final class ApplicationMapper {
+
+    private static final Logger log = LoggerFactory.getLogger(ApplicationMapper.class);
+
+    private static final String CONVERTER = "org.springframework.amqp.support.converter.MessageConverter";
+    private static final String JACKSON_2 = "com.fasterxml.jackson.databind.ObjectMapper";
+    private static final String JACKSON_3 = "tools.jackson.databind.json.JsonMapper";
+
+    private final ApplicationContext context;
+
+    ApplicationMapper(ApplicationContext context) {
+        this.context = context;
+    }
+
+    /** Returns null if the application has none. */
+    @Nullable
+    EventMapper find() {
+        var own = context.getBeanProvider(EventMapper.class).getIfAvailable();
+        if (own != null) return own;
+        var converter = converter();
+        if (converter != null)
+            return adapted(mapperIn(converter), converter.getClass().getSimpleName());
+        for (var type : BootVersion.IN_USE.major() < 4 ? List.of(JACKSON_2) : List.of(JACKSON_3, JACKSON_2)) {
+            var mapper = beanOf(type);
+            if (mapper != null) return adapted(mapper, "the application");
+        }
+        return null;
+    }
+
+    /** An application may set the converter on its template, without a bean. */
+    private @Nullable Object converter() {
+        var bean = beanOf(CONVERTER);
+        if (bean != null) return bean;
+        var templates = beansOf("org.springframework.amqp.rabbit.core.RabbitTemplate");
+        var template = templates == null ? null : templates.getIfUnique();
+        var converter = template == null ? null : new BeanWrapperImpl(template).getPropertyValue("messageConverter");
+        return converter == null || converter.getClass().getSimpleName().equals("SimpleMessageConverter")
+                ? null
+                : converter;
+    }
+
+    private static Object mapperIn(Object converter) {
+        var fields = new DirectFieldAccessor(converter);
+        var mapper = fields.isReadableProperty("objectMapper") ? fields.getPropertyValue("objectMapper") : null;
+        if (mapper == null) throw unclear(converter.getClass().getName() + " has none");
+        return mapper;
+    }
+
+    private @Nullable Object beanOf(String type) {
+        var beans = beansOf(type);
+        try {
+            return beans == null ? null : beans.getIfAvailable();
+        } catch (NoUniqueBeanDefinitionException e) {
+            throw unclear("there are the beans " + e.getBeanNamesFound());
+        }
+    }
+
+    private @Nullable ObjectProvider<?> beansOf(String type) {
+        var classes = context.getClassLoader();
+        return ClassUtils.isPresent(type, classes)
+                ? context.getBeanProvider(ClassUtils.resolveClassName(type, classes))
+                : null;
+    }
+
+    private static EventMapper adapted(Object mapper, String owner) {
+        var write = ClassUtils.getMethodIfAvailable(mapper.getClass(), "writeValueAsBytes", Object.class);
+        var read = ClassUtils.getMethodIfAvailable(mapper.getClass(), "readValue", byte[].class, Class.class);
+        if (write == null || read == null) throw unclear(owner + " has none of Jackson");
+        log.info(
+                "event classes use the mapper of {}: {}",
+                owner,
+                mapper.getClass().getName());
+        return new EventMapper(
+                event -> (byte[]) call(write, mapper, event), (json, type) -> call(read, mapper, json, type));
+    }
+
+    private static Object call(Method method, Object mapper, Object... arguments) throws Exception {
+        try {
+            return method.invoke(mapper, arguments);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Exception cause) throw cause;
+            if (e.getCause() instanceof Error cause) throw cause;
+            throw e;
+        }
+    }
+
+    private static ConfigurationException unclear(String why) {
+        return new ConfigurationException("Tidings cannot choose the JSON mapper for event classes: " + why
+                + ". Define a bean: new EventMapper(mapper::writeValueAsBytes, mapper::readValue).");
+    }
+}
