@@ -5,12 +5,14 @@ import dev.tidings.BrokerRefusalException;
 import dev.tidings.BrokerStatus;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message broker as Tidings needs it: publish with a verdict, receive with a settle handle.
@@ -19,6 +21,33 @@ import java.util.function.Consumer;
  * {@code BrokerContract} in the testkit.
  */
 public interface Broker extends AutoCloseable {
+
+    /** A behaviour in which brokers differ. {@code BrokerContract} tests those that a broker declares. */
+    enum Capability {
+        /** A queue keeps the order of all its messages, not only of those with the same key. */
+        QUEUE_ORDER,
+        /** The consumers of a queue share its messages one by one, not by partition. */
+        SHARED_MESSAGES,
+        /** Unsettled deliveries end with the client's connection or session, and come again. */
+        REDELIVERY_ON_DISCONNECT,
+        /** The broker places a message by its key, so Tidings {@linkplain #publish(OutgoingMessage, String, boolean) passes it}. */
+        KEYS
+    }
+
+    /** Returns what this broker does, always the same. Default: all but {@link Capability#KEYS}. */
+    default Set<Capability> capabilities() {
+        return Set.of(Capability.QUEUE_ORDER, Capability.SHARED_MESSAGES, Capability.REDELIVERY_ON_DISCONNECT);
+    }
+
+    /** Returns the {@code messaging.system} of metrics and traces. Default: {@code rabbitmq}. */
+    default String system() {
+        return "rabbitmq";
+    }
+
+    /** Returns how many connections of the application's pool the broker may hold all the time. Handlers leave them free. */
+    default int heldConnections() {
+        return 0;
+    }
 
     /** Begins to connect and returns at once. Idempotent; does nothing after {@link #close()}. */
     void start();
@@ -45,6 +74,16 @@ public interface Broker extends AutoCloseable {
      *     transport, which must not be blocked
      */
     CompletionStage<PublishOutcome> publish(OutgoingMessage message);
+
+    /**
+     * Publishes as {@link #publish(OutgoingMessage)} does, for a broker with {@link Capability#KEYS}.
+     *
+     * @param key messages with the same key stay in order; null for none
+     * @param mustRoute whether the message comes again if it is unroutable, so that the broker must not keep it then
+     */
+    default CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+        return publish(message);
+    }
 
     /**
      * Delivers the messages of one queue, in queue order, at most {@code prefetch} unsettled at a time.
@@ -80,6 +119,14 @@ public interface Broker extends AutoCloseable {
      * to the broker for each.
      */
     Map<String, QueueDepth> depths(Collection<String> queues);
+
+    /**
+     * Returns for each queue how long its first waiting message has been there, as {@link #depths} does. Leaves out
+     * empty queues. Optional: without it, Tidings estimates the age.
+     */
+    default Map<String, Duration> ages(Collection<String> queues) {
+        return Map.of();
+    }
 
     /** Returns the current state, for publishing and consuming together. */
     BrokerStatus status();

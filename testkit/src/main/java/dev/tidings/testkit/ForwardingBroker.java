@@ -11,12 +11,14 @@ import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.TemporaryConsumer;
 import dev.tidings.spi.Topology;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker client that passes every call on to another one. A test overrides the methods that it changes. As
@@ -74,5 +76,30 @@ public abstract class ForwardingBroker implements Broker {
     @Override
     public void close() {
         broker.close();
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return broker.capabilities();
+    }
+
+    @Override
+    public String system() {
+        return broker.system();
+    }
+
+    @Override
+    public int heldConnections() {
+        return broker.heldConnections();
+    }
+
+    @Override
+    public Map<String, Duration> ages(Collection<String> queues) {
+        return broker.ages(queues);
+    }
+
+    @Override
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+        return broker.publish(message, key, mustRoute);
     }
 }

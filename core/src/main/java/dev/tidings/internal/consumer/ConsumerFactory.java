@@ -49,7 +49,8 @@ final class ConsumerFactory {
         this.memory = memory;
         this.isolation = new IsolationGate(parts.environment());
         int reserved = parts.inbox() == null ? 1 : 2; // a store keeps one connection to listen
-        this.limiter = new ConnectionLimiter(parts.unitOfWork().poolSize(), reserved, parts.environment());
+        this.limiter = new ConnectionLimiter(
+                parts.unitOfWork().poolSize(), reserved + parts.broker().heldConnections(), parts.environment());
     }
 
     QueueConsumer consumerOf(QueueSubscription subscription) {

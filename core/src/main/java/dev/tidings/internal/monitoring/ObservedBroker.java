@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the publishes and deliveries of a broker to the listeners. Thread-safe. */
 public final class ObservedBroker implements Broker {
@@ -38,8 +39,17 @@ public final class ObservedBroker implements Broker {
 
     @Override
     public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
-        long began = environment.nanoTime();
-        return broker.publish(message).thenApply(outcome -> {
+        return observed(message, environment.nanoTime(), broker.publish(message));
+    }
+
+    @Override
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+        return observed(message, environment.nanoTime(), broker.publish(message, key, mustRoute));
+    }
+
+    private CompletionStage<PublishOutcome> observed(
+            OutgoingMessage message, long began, CompletionStage<PublishOutcome> verdict) {
+        return verdict.thenApply(outcome -> {
             listeners.published(message, outcome, Duration.ofNanos(environment.nanoTime() - began));
             return outcome;
         });
@@ -108,5 +118,25 @@ public final class ObservedBroker implements Broker {
     @Override
     public void close() {
         broker.close();
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return broker.capabilities();
+    }
+
+    @Override
+    public String system() {
+        return broker.system();
+    }
+
+    @Override
+    public int heldConnections() {
+        return broker.heldConnections();
+    }
+
+    @Override
+    public Map<String, Duration> ages(Collection<String> queues) {
+        return broker.ages(queues);
     }
 }

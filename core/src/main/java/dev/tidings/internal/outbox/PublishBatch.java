@@ -2,13 +2,14 @@ package dev.tidings.internal.outbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
-import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.OutboxRecord;
+import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ final class PublishBatch {
             return;
         }
         underWay++;
-        verdict(row.pending().message()).whenComplete((outcome, failure) -> {
+        verdict(row.pending()).whenComplete((outcome, failure) -> {
             try {
                 verdicts.add(new Verdict(row, failure == null ? outcome : failed(failure)));
             } finally {
@@ -117,9 +118,9 @@ final class PublishBatch {
     }
 
     /** Treats an exception of the client as a refusal of this row, so that no other row waits for it. */
-    private CompletionStage<PublishOutcome> verdict(OutgoingMessage message) {
+    private CompletionStage<PublishOutcome> verdict(PendingMessage message) {
         try {
-            return broker.publish(message);
+            return KeyedPublish.to(broker, message);
         } catch (RuntimeException | Error e) {
             return CompletableFuture.completedStage(failed(e));
         }

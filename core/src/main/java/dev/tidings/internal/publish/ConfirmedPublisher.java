@@ -41,7 +41,7 @@ final class ConfirmedPublisher implements Publisher, PublishStrategy {
     public <T extends Record> Message<T> publish(T event, PublishOptions options) {
         var routed = factory.message(event, options);
         var pending = factory.pending(List.of(routed), null).getFirst();
-        var failure = failure(pending, await(pending, broker.publish(pending.message())));
+        var failure = failure(pending, await(pending, KeyedPublish.to(broker, pending)));
         if (failure != null) throw failure;
         return routed.message();
     }
@@ -90,7 +90,7 @@ final class ConfirmedPublisher implements Publisher, PublishStrategy {
     /** Publishes all messages and returns when the broker has confirmed them. */
     private void publishConfirmed(List<PendingMessage> messages) {
         var answers = new ArrayList<CompletionStage<PublishOutcome>>(messages.size());
-        for (var each : messages) answers.add(broker.publish(each.message()));
+        for (var each : messages) answers.add(KeyedPublish.to(broker, each));
         var failures = new ArrayList<TidingsException>();
         for (int i = 0; i < answers.size(); i++) {
             var failure = failure(messages.get(i), await(messages.get(i), answers.get(i)));

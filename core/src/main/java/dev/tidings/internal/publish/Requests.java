@@ -115,7 +115,8 @@ public final class Requests implements Requester {
                 usual.appId(),
                 usual.timestamp(),
                 usual.headers());
-        var unused = broker.publish(new OutgoingMessage(plain.exchange(), plain.routingKey(), properties, plain.body()))
+        var request = new OutgoingMessage(plain.exchange(), plain.routingKey(), properties, plain.body());
+        var unused = KeyedPublish.to(broker, new PendingMessage(request, pending.subject(), pending.mustRoute()))
                 .thenAccept(outcome -> {
                     if (outcome instanceof PublishOutcome.Unknown) return;
                     var failure = ConfirmedPublisher.failure(pending, outcome);

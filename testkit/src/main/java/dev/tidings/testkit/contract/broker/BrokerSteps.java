@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Assumptions;
 
 /** Shared steps of the broker's contract. */
 public final class BrokerSteps {
@@ -65,5 +66,12 @@ public final class BrokerSteps {
     public static OutgoingMessage message(String exchange, String key, String text) {
         var properties = MessageProperties.none().messageId(text);
         return new OutgoingMessage(exchange, key, properties, text.getBytes(UTF_8));
+    }
+
+    /** Skips a case, with its reason, unless the broker declares the capability. */
+    static void assume(BrokerFixture fixture, Broker.Capability needed) {
+        try (var broker = fixture.connect()) {
+            Assumptions.assumeTrue(broker.capabilities().contains(needed), "the broker does not declare " + needed);
+        }
     }
 }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
+import dev.tidings.spi.Broker.Capability;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ interface ConsumingContract {
 
     @Test
     default void one_consumer_gets_messages_in_queue_order() {
+        BrokerSteps.assume(fixture(), Capability.QUEUE_ORDER);
         var names = Names.fresh();
         try (var broker = started(fixture())) {
             declared(broker, names.topology());
@@ -46,6 +48,7 @@ interface ConsumingContract {
 
     @Test
     default void unsettled_messages_never_exceed_the_prefetch() {
+        BrokerSteps.assume(fixture(), Capability.SHARED_MESSAGES);
         var names = Names.fresh();
         try (var broker = started(fixture())) {
             declared(broker, names.topology());
@@ -97,6 +100,7 @@ interface ConsumingContract {
 
     @Test
     default void consumers_of_one_queue_share_its_messages() {
+        BrokerSteps.assume(fixture(), Capability.SHARED_MESSAGES);
         var names = Names.fresh();
         try (var one = started(fixture());
                 var other = started(fixture())) {

@@ -6,6 +6,7 @@ import static dev.tidings.testkit.contract.broker.BrokerSteps.publishText;
 import static dev.tidings.testkit.contract.broker.BrokerSteps.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.spi.Broker.Capability;
 import dev.tidings.spi.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,7 @@ public interface OrderedQueueContract {
 
     @Test
     default void the_next_consumer_takes_over_after_a_lost_connection() {
+        BrokerSteps.assume(fixture(), Capability.REDELIVERY_ON_DISCONNECT);
         var names = Names.fresh();
         try (var second = started(fixture())) {
             var active = Received.unsettled();

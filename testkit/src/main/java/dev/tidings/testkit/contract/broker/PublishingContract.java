@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.BrokerStatus;
 import dev.tidings.MessageProperties;
+import dev.tidings.spi.Broker.Capability;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import java.time.Instant;
@@ -167,6 +168,7 @@ interface PublishingContract {
     /** After a refusal, a client may send the next message alone. Later messages must not overtake it. */
     @Test
     default void messages_keep_their_order_once_their_exchange_exists() {
+        BrokerSteps.assume(fixture(), Capability.QUEUE_ORDER);
         var names = Names.fresh();
         try (var broker = started(fixture())) {
             assertThat(outcome(broker.publish(names.message("early")))).isInstanceOf(PublishOutcome.Refused.class);

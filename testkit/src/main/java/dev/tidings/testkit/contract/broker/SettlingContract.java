@@ -7,6 +7,7 @@ import static dev.tidings.testkit.contract.broker.BrokerSteps.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.Broker.Capability;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -116,6 +117,7 @@ interface SettlingContract {
 
     @Test
     default void unsettled_messages_return_after_a_lost_connection() {
+        BrokerSteps.assume(fixture(), Capability.REDELIVERY_ON_DISCONNECT);
         var names = Names.fresh();
         try (var broker = started(fixture())) {
             declared(broker, names.topology());
@@ -137,6 +139,7 @@ interface SettlingContract {
     /** On a new channel, the same tag means another message. A stale handle must not settle it (H3). */
     @Test
     default void a_handle_whose_channel_is_gone_settles_nothing() {
+        BrokerSteps.assume(fixture(), Capability.REDELIVERY_ON_DISCONNECT);
         var names = Names.fresh();
         try (var broker = started(fixture())) {
             declared(broker, names.topology());

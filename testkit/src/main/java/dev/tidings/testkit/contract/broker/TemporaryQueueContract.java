@@ -11,6 +11,7 @@ import static dev.tidings.testkit.contract.broker.BrokerSteps.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.Broker.Capability;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.Patience;
@@ -83,6 +84,7 @@ public interface TemporaryQueueContract {
 
     @Test
     default void a_lost_temporary_queue_is_reported_and_replaced() {
+        BrokerSteps.assume(fixture(), Capability.REDELIVERY_ON_DISCONNECT);
         var names = Names.fresh();
         try (var broker = started(fixture())) {
             var consumer = TemporaryReceived.bound(broker, names);
