@@ -68,11 +68,20 @@ final class Database {
     }
 
     private <R extends @Nullable Object> R call(Work<R> work, Duration first) throws SQLException {
+        try (var connection = home.connect()) {
+            return callOn(connection, work, first);
+        }
+    }
+
+    /** Runs one statement as {@link #call} does, on a connection that the caller keeps. */
+    <R extends @Nullable Object> R callOn(Connection kept, Work<R> work) throws SQLException {
+        return callOn(kept, work, timeout);
+    }
+
+    private <R extends @Nullable Object> R callOn(Connection kept, Work<R> work, Duration first) throws SQLException {
         Work<R> alone =
                 connection -> beginsReadCommitted(connection) ? work.with(connection) : transact(connection, work);
-        try (var connection = home.connect()) {
-            return timeouts.within(work.getClass(), first, connection, open -> autoCommitting(open, alone));
-        }
+        return timeouts.within(work.getClass(), first, kept, open -> autoCommitting(open, alone));
     }
 
     /** Runs one statement as {@link #call} does, but throws no checked exception. */

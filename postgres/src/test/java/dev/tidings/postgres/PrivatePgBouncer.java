@@ -38,8 +38,11 @@ final class PrivatePgBouncer implements AutoCloseable {
      * @param sessions maximum number of its sessions, which clients share
      */
     static PrivatePgBouncer start(Path directory, int sessions) throws IOException {
+        return start(directory, sessions, FreePort.take());
+    }
+
+    static PrivatePgBouncer start(Path directory, int sessions, int port) throws IOException {
         var server = SharedDatabase.server();
-        int port = FreePort.take();
         var log = directory.resolve("pgbouncer.log");
         var settings = Files.writeString(directory.resolve("pgbouncer.ini"), """
                 [databases]

@@ -1,0 +1,65 @@
+package dev.tidings.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.spi.Topology;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** The topology that a client declares in each session, because another server may lack it. Thread-safe. */
+final class BrokerTopology {
+
+    private final Database database;
+    private final BrokerStatements statements;
+    private final Queue<CompletableFuture<Void>> requests = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<Topology> wanted = new AtomicReference<>(Topology.empty());
+    private volatile @Nullable BrokerSession declaredIn;
+
+    BrokerTopology(Database database, BrokerStatements statements) {
+        this.database = database;
+        this.statements = statements;
+    }
+
+    CompletionStage<Void> add(Topology more) {
+        wanted.accumulateAndGet(more, Topology::and);
+        var request = new CompletableFuture<Void>();
+        requests.add(request);
+        return request.copy();
+    }
+
+    boolean isOrdered(String queue) {
+        return requireNonNull(wanted.get()).orderedQueues().contains(queue);
+    }
+
+    boolean isDeclaredIn(BrokerSession session) {
+        return requests.isEmpty() && session.equals(declaredIn);
+    }
+
+    /** Two threads may declare at the same time, which does no harm. */
+    void declareOn(Connection connection, BrokerSession session) throws SQLException {
+        if (isDeclaredIn(session)) return;
+        var served = List.copyOf(requests);
+        database.callOn(connection, open -> statements.declare(open, requireNonNull(wanted.get())));
+        declaredIn = session;
+        requests.removeAll(served);
+        for (var each : served) each.complete(null);
+    }
+
+    /** Declares again, because somebody may have deleted a queue. */
+    void forget() {
+        declaredIn = null;
+    }
+
+    /** Fails the open requests. The client still declares their topology when it can. */
+    void refuse(ConfigurationException why) {
+        for (var each : requests) each.completeExceptionally(why);
+    }
+}
