@@ -46,7 +46,7 @@ record BrokerLogin(
     }
 
     private static BrokerLogin ofUri(TidingsProperties.Broker settings, ApplicationContext context) {
-        var address = settings.requiredAddress();
+        var address = BrokerUri.required(settings.uri());
         var bundle = settings.sslBundle();
         if (StringUtils.hasText(bundle) && !address.isSecure())
             throw new InvalidPropertyException(

@@ -6,12 +6,14 @@ import org.springframework.amqp.rabbit.core.RabbitAdmin;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** The broker of {@code tidings.broker.*} or {@code spring.rabbitmq.*}, unless the application defines its own. */
 @Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty(name = "tidings.broker.type", havingValue = "rabbitmq", matchIfMissing = true)
 class RabbitBrokerConfiguration {
 
     @Bean

@@ -65,6 +65,7 @@ import org.springframework.util.StringUtils;
 @EnableConfigurationProperties(TidingsProperties.class)
 @Import({
     RabbitBrokerConfiguration.class,
+    PostgresBrokerConfiguration.class,
     JsonFormatConfiguration.class,
     SpringTransactionsConfiguration.class,
     StoreConfiguration.class,

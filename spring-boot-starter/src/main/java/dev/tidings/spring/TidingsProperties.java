@@ -1,8 +1,6 @@
 package dev.tidings.spring;
 
-import dev.tidings.ConfigurationException;
 import dev.tidings.json.MemberNames;
-import dev.tidings.rabbitmq.RabbitAddress;
 import dev.tidings.rabbitmq.TopologyMode;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +37,7 @@ import org.springframework.util.unit.DataSize;
  *     read both spellings. Default: only the names of the components, for writing and reading.
  * @param subscriptions Settings of a subscribed queue, such as '"email.user.created.queue".concurrency',
  *     '.at-least-once' or '.batched'.
- * @param broker Connection to RabbitMQ.
+ * @param broker The transport: RabbitMQ or PostgreSQL.
  * @param store Outbox and inbox.
  * @param personalData Encryption of record components with @Personal.
  * @param limits Limits for received messages.
@@ -76,8 +74,10 @@ record TidingsProperties(
     }
 
     /**
-     * Connection to RabbitMQ.
+     * The transport.
      *
+     * @param type Where the queues are: 'rabbitmq' or 'postgres'.
+     * @param postgres Settings for the type 'postgres'.
      * @param uri Address and credentials: 'amqp://user:password@host:5672/vhost', or 'amqps://' for TLS. Separate
      *     the nodes of a cluster with commas. Default: a RabbitConnectionDetails bean, else 'spring.rabbitmq.*'.
      * @param sslBundle Name of the SSL bundle for 'tidings.broker.uri'. Default: the JVM's certificates.
@@ -91,6 +91,8 @@ record TidingsProperties(
      *     messages. Default: none.
      */
     record Broker(
+            @DefaultValue("rabbitmq") BrokerType type,
+            @DefaultValue PostgresQueues postgres,
             @Nullable String uri,
             @Nullable String sslBundle,
             @DefaultValue("declare") TopologyMode topology,
@@ -100,13 +102,8 @@ record TidingsProperties(
             @DefaultValue("256") int maxInFlight,
             @Nullable Integer priority) {
 
-        private static final String URI_KEY = "tidings.broker.uri";
-        private static final String URI_REMEDY =
-                "Set it to amqp://user:password@host:5672/vhost, or to amqps:// for TLS. The environment variable is"
-                        + " TIDINGS_BROKER_URI.";
-
         Broker {
-            if (uri != null && !uri.isBlank()) parsed(uri);
+            if (type == BrokerType.RABBITMQ && uri != null && !uri.isBlank()) BrokerUri.required(uri);
             if (confirmTimeout.isNegative() || confirmTimeout.isZero())
                 throw new InvalidPropertyException(
                         "tidings.broker.confirm-timeout", "is " + confirmTimeout, "Set it to a duration such as 5s.");
@@ -115,28 +112,37 @@ record TidingsProperties(
                         "tidings.broker.max-in-flight", "is " + maxInFlight, "Set it to 1 or more.");
         }
 
-        /** Returns the address. There is no default, because its password would end up in production. */
-        RabbitAddress requiredAddress() {
-            if (uri == null || uri.isBlank())
-                throw new InvalidPropertyException(
-                        URI_KEY, "is not set", URI_REMEDY + " Or set spring.rabbitmq.host and its credentials.");
-            return parsed(uri);
-        }
-
-        /** The error does not show the value, because it holds a password. */
-        private static RabbitAddress parsed(String value) {
-            try {
-                return RabbitAddress.parse(value);
-            } catch (ConfigurationException e) {
-                throw new InvalidPropertyException(URI_KEY, "cannot be used: " + e.getMessage(), URI_REMEDY);
-            }
-        }
-
         /** Hides the credentials. */
         @Override
         public String toString() {
             return "Broker[uri=" + (uri == null ? null : Credentials.hiddenIn(uri)) + ", topology=" + topology
                     + ", confirmTimeout=" + confirmTimeout + ", maxInFlight=" + maxInFlight + "]";
+        }
+    }
+
+    enum BrokerType {
+        RABBITMQ,
+        POSTGRES
+    }
+
+    /**
+     * Queues in PostgreSQL.
+     *
+     * @param schema Schema of the queues. All services that exchange messages use the same one.
+     * @param url JDBC URL of a shared database for the queues. Default: the application's database.
+     * @param username User for 'tidings.broker.postgres.url'.
+     * @param password Password for 'tidings.broker.postgres.url'.
+     */
+    record PostgresQueues(
+            @DefaultValue("tidings_broker") String schema,
+            @Nullable String url,
+            @Nullable String username,
+            @Nullable String password) {
+
+        /** Hides the credentials. */
+        @Override
+        public String toString() {
+            return "PostgresQueues[schema=" + schema + "]";
         }
     }
 
