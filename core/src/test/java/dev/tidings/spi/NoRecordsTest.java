@@ -34,7 +34,8 @@ class NoRecordsTest {
         assertThatThrownBy(() -> MessageTypes.of(UserCreated.class))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageEndingWith("UserCreated is not a record; a message type must be one. Write: record"
-                        + " UserCreated(long revision, UUID userId, Map<String, List<Audited>> history) {}.");
+                        + " UserCreated(long revision, UUID userId, Map<String, List<Audited>> history) {}."
+                        + " Or declare it as an event without annotations: EventClass.of(UserCreated.class, name).");
     }
 
     @Test

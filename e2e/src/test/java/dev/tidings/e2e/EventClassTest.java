@@ -203,6 +203,18 @@ class EventClassTest {
     }
 
     @Test
+    void the_publishers_copy_of_the_class_may_be_in_another_package() {
+        start(
+                orderPlaced(),
+                on(OrderPlaced.class).typeFrom(Place.header("__TypeId__")).atLeastOnce());
+
+        applications.publishRaw(
+                MessageProperties.none().headers(Map.of("__TypeId__", "com.other.OrderPlaced")), "{}".getBytes(UTF_8));
+
+        assertThat(take(handled).type()).isEqualTo("order.placed");
+    }
+
+    @Test
     void a_dead_letter_names_the_place_and_not_the_value() {
         var tidings = start(
                 orderPlaced(),

@@ -23,6 +23,7 @@ import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.memory.InMemoryStore;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.amqp.AmqpConnectException;
+import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.BindingBuilder;
 import org.springframework.amqp.core.Declarables;
 import org.springframework.amqp.core.DirectExchange;
@@ -182,8 +185,9 @@ class ExistingQueuesTest {
     }
 
     @Test
-    void kept_beans_of_spring_amqp_create_the_parts_on_an_empty_broker() throws Exception {
+    void kept_beans_of_spring_amqp_create_the_parts_on_an_empty_broker_before_tidings_connects() throws Exception {
         owner.exchangeDelete("crm");
+        var attempts = new AtomicInteger();
         var queue = new Queue(QUEUE);
         var exchange = new DirectExchange("crm");
         var connections = new CachingConnectionFactory(uri);
@@ -191,7 +195,17 @@ class ExistingQueuesTest {
                 .web(WebApplicationType.NONE)
                 .initializers((GenericApplicationContext beans) -> {
                     beans.registerBean(CachingConnectionFactory.class, () -> connections);
-                    beans.registerBean(RabbitAdmin.class, () -> new RabbitAdmin(connections));
+                    beans.registerBean(
+                            AmqpAdmin.class,
+                            () -> new RabbitAdmin(connections) {
+                                @Override
+                                public void initialize() {
+                                    if (attempts.incrementAndGet() == 1)
+                                        throw new AmqpConnectException(new ConnectException("not up yet"));
+                                    super.initialize();
+                                }
+                            },
+                            bean -> bean.setLazyInit(true));
                     beans.registerBean(
                             Declarables.class,
                             () -> new Declarables(
@@ -204,7 +218,7 @@ class ExistingQueuesTest {
                 })
                 .run(
                         "--spring.application.name=billing",
-                        "--tidings.broker.uri=" + uri,
+                        "--spring.rabbitmq.addresses=" + uri,
                         "--tidings.fail-fast=true",
                         "--tidings.start-timeout=2m",
                         "--tidings.broker.confirm-timeout=2m",

@@ -79,7 +79,8 @@ class TidingsMetricsTest {
 
     @Test
     void further_routing_keys_of_a_type_share_their_meters() {
-        tidings = builder.types(BellCast.class).build();
+        tidings = builder.subscribe(Subscription.of(QUEUE).on(BellCast.class, (message, tx) -> {}))
+                .build();
         tidings.start();
 
         for (int i = 0; i < 50; i++)

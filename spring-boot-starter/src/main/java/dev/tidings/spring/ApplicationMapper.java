@@ -4,11 +4,12 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.json.EventMapper;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
@@ -24,6 +25,9 @@ final class ApplicationMapper {
     private static final Logger log = LoggerFactory.getLogger(ApplicationMapper.class);
 
     private static final String CONVERTER = "org.springframework.amqp.support.converter.MessageConverter";
+    private static final List<String> USERS = List.of(
+            "org.springframework.amqp.rabbit.core.RabbitTemplate",
+            "org.springframework.amqp.rabbit.config.AbstractRabbitListenerContainerFactory");
     private static final String JACKSON_2 = "com.fasterxml.jackson.databind.ObjectMapper";
     private static final String JACKSON_3 = "tools.jackson.databind.json.JsonMapper";
 
@@ -38,9 +42,12 @@ final class ApplicationMapper {
     EventMapper find() {
         var own = context.getBeanProvider(EventMapper.class).getIfAvailable();
         if (own != null) return own;
-        var converter = converter();
-        if (converter != null)
-            return adapted(mapperIn(converter), converter.getClass().getSimpleName());
+        var mappers = converters().stream()
+                .map(ApplicationMapper::mapperIn)
+                .distinct()
+                .toList();
+        if (mappers.size() > 1) throw unclear("the converters of Spring AMQP have " + mappers.size() + " mappers");
+        if (mappers.size() == 1) return adapted(mappers.getFirst(), "Spring AMQP's converter");
         for (var type : BootVersion.IN_USE.major() < 4 ? List.of(JACKSON_2) : List.of(JACKSON_3, JACKSON_2)) {
             var mapper = beanOf(type);
             if (mapper != null) return adapted(mapper, "the application");
@@ -48,21 +55,41 @@ final class ApplicationMapper {
         return null;
     }
 
-    /** An application may set the converter on its template, without a bean. */
-    private @Nullable Object converter() {
-        var bean = beanOf(CONVERTER);
-        if (bean != null) return bean;
-        var templates = beansOf("org.springframework.amqp.rabbit.core.RabbitTemplate");
-        var template = templates == null ? null : templates.getIfUnique();
-        var converter = template == null ? null : new BeanWrapperImpl(template).getPropertyValue("messageConverter");
-        return converter == null || converter.getClass().getSimpleName().equals("SimpleMessageConverter")
-                ? null
-                : converter;
+    /** Returns the {@code __TypeId__} that a converter writes instead of the name of a class, or null. */
+    @Nullable
+    String typeIdOf(Class<?> type) {
+        for (var converter : converters())
+            for (var mapper : List.of("classMapper", "javaTypeMapper"))
+                if (field(field(converter, mapper), "idClassMapping") instanceof Map<?, ?> ids)
+                    for (var id : ids.entrySet()) if (id.getValue() == type) return String.valueOf(id.getKey());
+        return null;
+    }
+
+    /** An application may set a converter on its templates and listeners, without a bean. */
+    private List<Object> converters() {
+        var all = new LinkedHashSet<Object>();
+        for (var type : USERS)
+            for (var user : allOf(type)) {
+                var converter = field(user, "messageConverter");
+                if (converter != null && !converter.getClass().getSimpleName().equals("SimpleMessageConverter"))
+                    all.add(converter);
+            }
+        if (all.isEmpty()) all.addAll(allOf(CONVERTER));
+        return List.copyOf(all);
+    }
+
+    private List<?> allOf(String type) {
+        var beans = beansOf(type);
+        return beans == null ? List.of() : beans.stream().toList();
+    }
+
+    private static @Nullable Object field(@Nullable Object owner, String name) {
+        var fields = owner == null ? null : new DirectFieldAccessor(owner);
+        return fields != null && fields.isReadableProperty(name) ? fields.getPropertyValue(name) : null;
     }
 
     private static Object mapperIn(Object converter) {
-        var fields = new DirectFieldAccessor(converter);
-        var mapper = fields.isReadableProperty("objectMapper") ? fields.getPropertyValue("objectMapper") : null;
+        var mapper = field(converter, "objectMapper");
         if (mapper == null) throw unclear(converter.getClass().getName() + " has none");
         return mapper;
     }

@@ -3,6 +3,7 @@ package dev.tidings.spring;
 import dev.tidings.CommandType;
 import dev.tidings.EventType;
 import dev.tidings.Publisher;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -14,8 +15,10 @@ final class SpringEvents implements ApplicationListener<ApplicationEvent>, Prior
 
     private final LateBean<EventClasses> classes;
     private final LateBean<Publisher> publisher;
+    private final List<Class<?>> local;
 
-    SpringEvents(ObjectProvider<EventClasses> classes, ObjectProvider<Publisher> publisher) {
+    SpringEvents(ObjectProvider<EventClasses> classes, ObjectProvider<Publisher> publisher, List<Class<?>> local) {
+        this.local = local;
         this.classes = new LateBean<>(classes::getObject);
         this.publisher = new LateBean<>(publisher::getObject);
     }
@@ -23,8 +26,14 @@ final class SpringEvents implements ApplicationListener<ApplicationEvent>, Prior
     @Override
     public void onApplicationEvent(ApplicationEvent raised) {
         Object event = raised instanceof PayloadApplicationEvent<?> wrapper ? wrapper.getPayload() : raised;
-        // A handler may pass its event on to local listeners. Publishing that would never end.
-        if (!isDeclared(event) || TransactionalPublisher.isHandling(event)) return;
+        if (!isDeclared(event) || local.stream().anyMatch(type -> type.isInstance(event))) return;
+        if (TransactionalPublisher.isHandling(event)) {
+            // A record goes on to local listeners, and publishing it would never end. Another object may have changed.
+            if (event instanceof Record) return;
+            throw new IllegalStateException(
+                    "A handler has raised the " + event.getClass().getName() + " that it received."
+                            + " To publish it again, call the Publisher. To reach only local listeners, add its class to tidings.local-events.");
+        }
         var transaction = SpringTransaction.writing();
         if (transaction != null) transaction.events().raised(event);
         publisher.get().publish(event);
@@ -32,7 +41,8 @@ final class SpringEvents implements ApplicationListener<ApplicationEvent>, Prior
 
     private boolean isDeclared(Object event) {
         var type = event.getClass();
-        if (type.getName().startsWith("org.springframework.")) return false; // these come while beans are created
+        // Spring's own events come while beans are created.
+        if (event instanceof ApplicationEvent && type.getName().startsWith("org.springframework.")) return false;
         return type.isAnnotationPresent(EventType.class)
                 || type.isAnnotationPresent(CommandType.class)
                 || classes.get().covers(event);

@@ -224,11 +224,19 @@ final class SubscribeMethod implements MessageHandler<Object> {
 
     /** Runs later than the other checks, because beans declare the event classes. */
     void requireDeclared(MessageTypes eventClasses) {
+        int index = Math.max(arguments.indexOf(Argument.DATA), arguments.indexOf(Argument.MESSAGE));
+        var parameter = ResolvableType.forMethodParameter(method, index, beanClass);
+        var data = arguments.get(index) == Argument.MESSAGE ? parameter.getGeneric(0) : parameter;
+        if (eventClasses.all().stream().anyMatch(each -> each.javaClass() == type)
+                && data.hasGenerics()
+                && !data.hasUnresolvableGenerics())
+            throw invalid(
+                    "cannot take " + data
+                            + ", because a mapper gets only the class. Declare and take a subclass that fixes the type arguments");
         try {
             eventClasses.resolve(List.of(type));
         } catch (ConfigurationException e) {
-            int index = Math.max(arguments.indexOf(Argument.DATA), arguments.indexOf(Argument.MESSAGE));
-            var refusal = "cannot take " + ResolvableType.forMethodParameter(method, index, beanClass);
+            var refusal = "cannot take " + parameter;
             if (type.isRecord() || type.isSealed()) throw invalid(refusal + ": " + e.getMessage(), e);
             throw invalid(refusal + PARAMETERS + RecordAdvice.on(type) + RecordAdvice.orEventClass(type));
         }

@@ -122,6 +122,8 @@ public final class TidingsAutoConfiguration {
                 .types(declarations.types());
         declarations.events().all().forEach(builder::event);
         database.addTo(builder, properties.store());
+        for (var each : declarations.subscriptions())
+            declarations.events().refuseWiderBinding(each, properties.broker());
         declarations.subscriptions().forEach(builder::subscribe);
         builder.tracing(tracing.getIfAvailable(() -> MessageTracing.NONE));
         listeners
@@ -145,8 +147,9 @@ public final class TidingsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnBooleanProperty("tidings.spring-events")
-    static SpringEvents tidingsSpringEvents(ObjectProvider<EventClasses> classes, ObjectProvider<Publisher> publisher) {
-        return new SpringEvents(classes, publisher);
+    static SpringEvents tidingsSpringEvents(
+            ObjectProvider<EventClasses> classes, ObjectProvider<Publisher> publisher, TidingsProperties properties) {
+        return new SpringEvents(classes, publisher, properties.localEvents());
     }
 
     @Bean

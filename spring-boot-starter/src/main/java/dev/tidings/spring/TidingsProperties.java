@@ -21,6 +21,7 @@ import org.springframework.util.unit.DataSize;
  * @param events Classes that are events without an annotation. Each has a 'type' and a 'name', and optionally
  *     'exchange', 'routing-key', 'subject', 'version' and 'headers'.
  * @param springEvents Whether to publish each declared event that goes through Spring's ApplicationEventPublisher.
+ * @param localEvents Classes of declared events that 'tidings.spring-events' does not publish.
  * @param logNulls Whether to accept undeclared nulls in the records of messages, and log each place once.
  * @param propagate Extensions that travel from a handled message to the messages that it causes, each with an optional
  *     header, such as 'tenant:x-tenant-id' or 'baggage'.
@@ -50,6 +51,7 @@ record TidingsProperties(
         @DefaultValue List<String> scanPackages,
         @DefaultValue List<EventProperties> events,
         @DefaultValue("false") boolean springEvents,
+        @DefaultValue List<Class<?>> localEvents,
         @DefaultValue("false") boolean logNulls,
         @DefaultValue List<String> propagate,
         @DefaultValue("5s") Duration startTimeout,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
@@ -15,18 +16,22 @@ import dev.tidings.spi.MessageFormat;
 import dev.tidings.spring.Fleet.LogWritten;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.amqp.support.converter.DefaultClassMapper;
 import org.springframework.amqp.support.converter.JacksonJsonMessageConverter;
 import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.amqp.support.converter.SimpleMessageConverter;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.PayloadApplicationEvent;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -149,5 +154,65 @@ class EventClassesTest {
                                     () -> context.getBean(MessageFormat.class).encodeData(listed))
                             .hasMessageContaining("is null");
                 });
+    }
+
+    @Test
+    void the_converter_of_the_listeners_counts_and_two_different_ones_fail_the_start() {
+        var listeners = new SimpleRabbitListenerContainerFactory();
+        listeners.setMessageConverter(new JacksonJsonMessageConverter(SNAKE));
+        var others = new SimpleRabbitListenerContainerFactory();
+        others.setMessageConverter(new JacksonJsonMessageConverter());
+        var application = application().withBean(SimpleRabbitListenerContainerFactory.class, () -> listeners);
+
+        assertWritten(application, "home_port");
+        assertRefused(
+                application.withBean("others", SimpleRabbitListenerContainerFactory.class, () -> others),
+                "have 2 mappers");
+    }
+
+    @Test
+    void the_type_id_is_that_of_the_converter() {
+        var ids = new DefaultClassMapper();
+        ids.setIdClassMapping(Map.of("cargo", Cargo.class));
+        var converter = new JacksonJsonMessageConverter();
+        converter.setClassMapper(ids);
+
+        application()
+                .withBean(MessageConverter.class, () -> converter)
+                .run(context -> assertThat(context.getBean(EventClasses.class)
+                                .types()
+                                .typeOfData(new Cargo())
+                                .headers())
+                        .containsEntry("__TypeId__", "cargo"));
+    }
+
+    record Crate<T>(T content) {}
+
+    record Unpacking() {
+        @Subscribe(queue = "crates")
+        void on(Crate<Owner> crate) {}
+    }
+
+    @Test
+    void a_declaration_that_would_change_what_arrives_fails_the_start() {
+        var existing = application().withPropertyValues("tidings.broker.existing-queues=dock, all");
+
+        existing.run(context -> assertThat(context).hasNotFailed());
+        assertRefused(
+                existing.withBean(
+                        Subscription.class, () -> Subscription.of("all").on(Cargo.class, (message, tx) -> {})),
+                "would get all messages of cargo.*");
+        assertRefused(
+                application()
+                        .withBean(EventClass.class, () -> EventClass.of(Crate.class, "crate.packed"))
+                        .withBean(Unpacking.class),
+                "fixes the type arguments");
+        assertRefused(
+                application().withBean(EventClass.class, () -> EventClass.of(PayloadApplicationEvent.class, "a.b")),
+                "would contain its source");
+    }
+
+    private static void assertRefused(ApplicationContextRunner application, String why) {
+        application.run(context -> assertThat(context).getFailure().hasMessageContaining(why));
     }
 }

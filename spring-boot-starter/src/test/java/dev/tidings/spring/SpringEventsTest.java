@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.EventClass;
 import dev.tidings.Publisher;
+import dev.tidings.Tidings;
 import dev.tidings.spring.Fleet.LogWritten;
 import java.util.List;
 import java.util.function.Consumer;
@@ -115,5 +117,40 @@ class SpringEventsTest {
                         .hasMessageContaining("Remove the call of the Publisher");
             assertThat(harbour.entriesAfterAll(database)).isEmpty();
         });
+    }
+
+    public static class Note {
+        public String text = "";
+    }
+
+    record Changing(ApplicationEventPublisher events) {
+
+        @Subscribe(queue = "notes")
+        void on(Note note) {
+            note.text = "changed";
+            try {
+                events.publishEvent(note);
+                events.publishEvent(new LogWritten("stayed local"));
+            } catch (IllegalStateException e) {
+                events.publishEvent(new LogWritten("refused"));
+            }
+        }
+    }
+
+    @Test
+    void a_received_object_that_may_have_changed_is_refused_unless_its_class_is_local() {
+        var application = application()
+                .withBean(Changing.class)
+                .withBean(EventClass.class, () -> EventClass.of(Note.class, "note.taken"));
+
+        for (var each :
+                List.of(application, application.withPropertyValues("tidings.local-events=" + Note.class.getName())))
+            each.run(context -> {
+                int before = harbour.entries().size();
+                context.getBean(Tidings.class).publisher().publish(new Note());
+                await().until(() -> harbour.entries().size() > before);
+            });
+
+        assertThat(harbour.entries()).containsExactly("refused", "stayed local");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Subscription;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageTypes;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,9 @@ class TidingsPropertiesTest {
 
     @Test
     void the_spelling_of_member_names_is_a_property() {
-        var runner = new ApplicationContextRunner().withUserConfiguration(Bound.class, JsonFormatConfiguration.class);
+        var runner = new ApplicationContextRunner()
+                .withUserConfiguration(Bound.class, JsonFormatConfiguration.class)
+                .withBean(EventClasses.class, () -> new EventClasses(List.of(), MessageTypes.of()));
 
         runner.run(context -> assertThat(context.getBean(MessageFormat.class).encodeData(new Crew("Ada")))
                 .contains("firstMate"));

@@ -20,6 +20,7 @@ import dev.tidings.internal.consumer.pipeline.Handling;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.PatternHandlings;
+import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
@@ -150,6 +151,13 @@ public final class QueueSubscription implements Subscription {
     /** Returns the keys with which the queue is bound for one of its types. */
     public List<String> keysOf(MessageType type) {
         return reach.bindings().keysOf(type);
+    }
+
+    /** Returns whether the queue is bound with the pattern of a type, only because that is the default. */
+    public boolean bindsWholePattern(MessageType type) {
+        return type.isBound()
+                && new KeyPattern(type.routingKey()).hasWildcard()
+                && reach.bindings().chosenFor(type).isEmpty();
     }
 
     PatternHandlings patternHandlings() {

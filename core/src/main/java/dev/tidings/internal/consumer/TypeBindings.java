@@ -39,11 +39,16 @@ record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen) {
     /** Returns none for a type that goes straight to a queue. */
     List<String> keysOf(MessageType type) {
         if (!type.isBound()) return List.of();
+        var keys = chosenFor(type);
+        return keys.isEmpty() ? List.of(type.routingKey()) : keys;
+    }
+
+    List<String> chosenFor(MessageType type) {
         var keys = new TreeSet<String>();
         chosen.forEach((root, ofRoot) -> {
             if (known.resolve(List.of(root)).named(type.name()) != null) keys.addAll(ofRoot);
         });
-        return keys.isEmpty() ? List.of(type.routingKey()) : List.copyOf(keys);
+        return List.copyOf(keys);
     }
 
     /** @throws ConfigurationException if messages cannot reach the subscription */

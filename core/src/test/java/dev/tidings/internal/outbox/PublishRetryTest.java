@@ -61,11 +61,11 @@ class PublishRetryTest {
 
     @Test
     void a_reply_without_a_queue_is_finally_given_up() {
-        var noQueue = new PublishOutcome.Unroutable("", "order.saga.replies");
+        var noQueue = new PublishOutcome.Unroutable("", "saga.order.1.replies");
 
         assertThat(PublishRetry.after(row(9), noQueue, true, PATIENCE)).hasValueSatisfying(held -> {
             assertThat(held.until()).isEqualTo(new Wait.ForAPerson());
-            assertThat(held.reason()).isEqualTo("given up after 24 h: there is no queue order.saga.replies");
+            assertThat(held.reason()).isEqualTo("given up after 24 h: there is no queue saga.order.1.replies");
         });
         assertThat(PublishRetry.after(row(9), noQueue, true, AGE))
                 .as("not yet")
@@ -77,7 +77,7 @@ class PublishRetryTest {
 
     @Test
     void the_reason_tells_a_short_patience_in_minutes() {
-        var noQueue = new PublishOutcome.Unroutable("", "order.saga.replies");
+        var noQueue = new PublishOutcome.Unroutable("", "saga.order.1.replies");
 
         assertThat(Stream.of(
                                 Duration.ofSeconds(20),

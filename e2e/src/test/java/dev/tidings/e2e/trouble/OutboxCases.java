@@ -57,7 +57,8 @@ final class OutboxCases {
     private static Remedy replyWithoutQueue(Ward ward) throws Exception {
         commandWithoutQueue(ward);
         ward.change("""
-            update {schema}.outbox set exchange = '', routing_key = 'gone', created_at = now() - interval '2 days'
+            update {schema}.outbox set exchange = '', routing_key = 'saga.gone.1.replies',
+                   created_at = now() - interval '2 days'
              where held_until is not null""");
         return () -> ward.change("delete from {schema}.outbox where given_up_at is not null");
     }

@@ -31,7 +31,6 @@ final class TestBeans implements BeanDefinitionRegistryPostProcessor {
     private static final String TIDINGS = "tidings";
     private static final String STORE = "tidingsStore";
     private static final String CONSOLE_REQUIREMENTS = "tidingsConsoleRequirements";
-    private static final String KEPT_DECLARATIONS = "tidingsKeptDeclarations";
 
     private final Encodings encodings = new Encodings();
     private final RunningWork work = new RunningWork();
@@ -50,7 +49,6 @@ final class TestBeans implements BeanDefinitionRegistryPostProcessor {
                 brokers.getFirst(),
                 RecordingBroker.class,
                 () -> new RecordingBroker(beans.getBean(InMemoryBroker.class), encodings));
-        if (beans.containsBeanDefinition(KEPT_DECLARATIONS)) beans.removeBeanDefinition(KEPT_DECLARATIONS);
         if (beans.containsBeanDefinition(STORE)) replaceStore(beans);
         // A slice has no servlet container, and must start with the application's properties.
         if (beans.containsBeanDefinition(CONSOLE_REQUIREMENTS)) beans.removeBeanDefinition(CONSOLE_REQUIREMENTS);

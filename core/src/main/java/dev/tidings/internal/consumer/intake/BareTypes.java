@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.consumer.intake.Lookup.Kind;
+import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageType;
@@ -18,9 +19,13 @@ final class BareTypes {
     /** A value that is no routing key has an empty exchange here. */
     private final Map<Route, String> names = new HashMap<>();
 
+    private final List<MessageType> eventClasses;
+
     /** @throws ConfigurationException if one value names two types */
     BareTypes(String queue, Lookup lookup, MessageTypes types) {
         this.lookup = lookup;
+        this.eventClasses =
+                types.all().stream().filter(MessageType::isEventClass).toList();
         for (var type : types.all()) {
             if (lookup.kind() == Kind.ROUTING_KEY) {
                 add(queue, new Route(type.exchange(), type.routingKey()), type);
@@ -50,11 +55,22 @@ final class BareTypes {
     String nameOf(String value, IncomingMessage message) {
         var route = lookup.kind() == Kind.ROUTING_KEY ? Route.of(message) : new Route("", value);
         var exact = names.get(route);
-        if (exact != null || lookup.kind() != Kind.ROUTING_KEY) return exact == null ? value : exact;
+        if (exact != null) return exact;
+        if (lookup.kind() != Kind.ROUTING_KEY)
+            return lookup.name().equals(BinaryHeaders.TYPE_ID) ? bySimpleName(value) : value;
         var matching = names.entrySet().stream()
                 .filter(each -> each.getKey().exchange().equals(route.exchange())
                         && new KeyPattern(each.getKey().key()).matches(route.key()))
                 .toList();
         return matching.size() == 1 ? matching.getFirst().getValue() : value;
+    }
+
+    /** Services often have copies of a class, each in its own package. */
+    private String bySimpleName(String className) {
+        var simple = className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
+        var same = eventClasses.stream()
+                .filter(each -> each.javaClass().getSimpleName().equals(simple))
+                .toList();
+        return same.size() == 1 ? same.getFirst().name() : className;
     }
 }
