@@ -89,6 +89,7 @@ public final class Launcher {
                 .addSubcommand(SubscriptionsCommand.commandLine(environment))
                 .addSubcommand(EventsCommand.commandLine(environment))
                 .addSubcommand(ContractsCommand.commandLine(environment))
+                .addSubcommand(new MoveQueuesCommand(environment))
                 .addSubcommand(new SchemaCommand());
         commandLine.addSubcommand(new CompletionCommand());
         Help.complete(commandLine);

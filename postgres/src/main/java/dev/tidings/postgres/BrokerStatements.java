@@ -47,9 +47,10 @@ record BrokerStatements(Schema schema) {
         var bindings = topology.bindings();
         return run(
                 connection,
-                "declare_topology(?, ?, ?, ?, ?, ?)",
+                "declare_topology(?, ?, ?, ?, ?, ?, ?)",
                 texts(topology.exchanges(), name -> name),
                 texts(topology.queues(), name -> name),
+                texts(topology.orderedQueues(), name -> name),
                 texts(bindings, Binding::exchange),
                 texts(bindings, Binding::queue),
                 texts(bindings, Binding::pattern),

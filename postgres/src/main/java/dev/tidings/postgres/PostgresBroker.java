@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.transaction.ConnectionLimiter;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.DatabaseOutage;
 import javax.sql.DataSource;
 
 /**
@@ -38,6 +39,19 @@ public final class PostgresBroker {
     /** Returns the SQL that creates the schema and its tables. Run it in one transaction. */
     public static String script(String schema) {
         return BrokerTables.script(new Schema(schema));
+    }
+
+    /**
+     * Declares all queues and bindings on another broker, and moves the waiting messages there in their order. Stop all
+     * services first. After a failure, call it again; subscribers skip a message that was moved twice.
+     *
+     * @param target is started here; the caller closes it
+     * @return the number of moved messages
+     * @throws ConfigurationException if a service still uses the queues, or the target refuses one
+     * @throws dev.tidings.UnavailableException if a server does not answer, or the target does not take a message
+     */
+    public static long move(DataSource database, String schema, Broker target) {
+        return DatabaseOutage.ask(new QueueMove(new Database(database), new Schema(schema), target)::run);
     }
 
     /** Settings of a broker. Each has a default. */

@@ -289,4 +289,18 @@ interface PlansContract {
     private static long median(List<Long> pages) {
         return pages.stream().sorted().toList().get(pages.size() / 2);
     }
+
+    /** The plans are made for empty tables. Then an old snapshot keeps 30,000 messages, and as many wait. */
+    @TestFactory
+    default Stream<DynamicTest> queues_read_neither_settled_nor_waiting_messages() throws Exception {
+        var calls = QueueCalls.onEmptyTables(pool());
+        try (var snapshot = others().getConnection();
+                var statement = snapshot.createStatement()) {
+            statement.execute("begin isolation level repeatable read; select count(*) from queues.message");
+            calls.grow();
+            var tests = measured("queues", calls.all(), "queues behind an old snapshot", 200);
+            statement.execute("rollback; drop schema queues cascade");
+            return tests;
+        }
+    }
 }

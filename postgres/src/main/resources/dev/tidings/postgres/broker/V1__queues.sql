@@ -8,8 +8,10 @@ create table {schema}.exchange (
 );
 
 create table {schema}.queue (
-    name text primary key,
-    id   bigint not null default abs(hashtextextended(gen_random_uuid()::text, 0) / 2)
+    name       text primary key,
+    id         bigint not null default abs(hashtextextended(gen_random_uuid()::text, 0) / 2),
+    -- As it was last declared. Only a move to another broker needs it.
+    is_ordered boolean not null default false
 );
 
 create table {schema}.binding (
@@ -103,13 +105,15 @@ begin
     perform set_config('idle_in_transaction_session_timeout', '5s', true), pg_advisory_xact_lock(key);
 end $$;
 
-create function {schema}.declare_topology(exchanges text[], queues text[], bound_exchanges text[], bound_queues text[],
-                                          patterns text[], expressions text[]) returns void language plpgsql as $$
+create function {schema}.declare_topology(exchanges text[], queues text[], ordered text[], bound_exchanges text[],
+                                          bound_queues text[], patterns text[], expressions text[])
+    returns void language plpgsql as $$
 begin
     perform hold_lock(hashtextextended('declare {schema}', 0));
     insert into exchange select unnest(exchanges) on conflict do nothing;
     with added as (insert into queue (name) select unnest(queues) on conflict do nothing returning id)
     insert into mark select a.id, unnest(array[false, true]), 0 from added a;
+    update queue q set is_ordered = not q.is_ordered where q.name = any(queues) and q.is_ordered <> (q.name = any(ordered));
     insert into binding
     select b.exchange, b.pattern, (select q.id from queue q where q.name = b.queue), b.expression
       from unnest(bound_exchanges, bound_queues, patterns, expressions) b(exchange, queue, pattern, expression)
@@ -180,7 +184,7 @@ declare
 begin
     perform set_config('synchronous_commit', 'off', true);
     if exchanges <@ array(select e.name from exchange e where e.name = any(exchanges)) then
-        perform declare_topology('{}', array[of_name], exchanges, array_fill(of_name, array[cardinality(exchanges)]),
+        perform declare_topology('{}', array[of_name], '{}', exchanges, array_fill(of_name, array[cardinality(exchanges)]),
                                  patterns, expressions);
     end if;
     found_queue := (select q.id from queue q where q.name = of_name);

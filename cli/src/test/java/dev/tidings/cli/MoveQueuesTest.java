@@ -1,0 +1,38 @@
+package dev.tidings.cli;
+
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+import dev.tidings.postgres.PostgresBroker;
+import org.junit.jupiter.api.extension.ExtendWith;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.MessageProperties;
+import dev.tidings.spi.Topology;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Tag;
+@ExtendWith(Parts.Extension.class)
+@Tag("faults")
+class MoveQueuesTest {
+
+    @Test
+    void waiting_messages_move_once(Parts parts) throws SQLException {
+        try {
+            try (var queues = PostgresBroker.builder(parts.dataSource()).schema("moving").build()) {
+                queues.start();
+                queues.declare(Topology.empty().queue("moving.queue")).toCompletableFuture().join();
+                queues.publish(new OutgoingMessage("", "moving.queue", MessageProperties.none(), new byte[1])).toCompletableFuture().join();
+
+                assertThat(move(parts.operator()).err()).contains("still use the queues");
+            }
+
+            assertThat(move(parts.atDatabase()).exitCode()).isEqualTo(2);
+            assertThat(move(parts.operator()).out()).contains("Moved messages: 1.");
+            assertThat(move(parts.operator()).out()).contains("Moved messages: 0.");
+        } finally {
+            parts.execute("drop schema moving cascade");
+        }
+    }
+
+    private static Operator.Outcome move(Operator operator) {
+        return operator.run("move-queues", "--schema", "moving");
+    }
+}
