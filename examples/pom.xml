@@ -73,6 +73,7 @@
         <module>spring-jpa</module>
         <module>beside-spring-amqp</module>
         <module>own-classes</module>
+        <module>modules</module>
         <module>saga</module>
         <module>event-store</module>
       </modules>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.e2e.upgrade.Tools;
 import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -46,14 +47,34 @@ class ExamplesTest {
         test(others, "--projects=!" + SPRING.getFileName());
     }
 
-    private static void test(List<Path> projects, String selection) throws Exception {
+    @Test
+    void the_modules_run_without_the_amqp_client() throws Exception {
+        test(
+                List.of(EXAMPLES.resolve("modules")),
+                "--projects=modules",
+                "-DexcludedGroups=move",
+                "-Dmaven.test.dependency.excludes=com.rabbitmq:amqp-client");
+    }
+
+    @Test
+    @Tag("rabbitmq")
+    void the_modules_move_to_a_real_rabbitmq() throws Exception {
+        test(
+                List.of(EXAMPLES.resolve("modules")),
+                "--projects=modules",
+                "-Dgroups=move",
+                "-Drabbitmq=" + RabbitNode.shared().uri());
+    }
+
+    private static void test(List<Path> projects, String... options) throws Exception {
         for (var project : projects) {
             sharePrograms(project.resolve("target"));
             Tools.emptied(project.resolve("target/surefire-reports"));
         }
 
-        Tools.maven(
-                EXAMPLES, repository, WORK.resolve("maven.log"), "-DargLine=" + CHEAP_JVM, selection, "-fae", "test");
+        var arguments = new ArrayList<>(List.of(options));
+        arguments.addAll(List.of("-DargLine=" + CHEAP_JVM, "-fae", "test"));
+        Tools.maven(EXAMPLES, repository, WORK.resolve("maven.log"), arguments.toArray(String[]::new));
 
         assertThat(projects)
                 .as("projects with a report of their tests; examples/pom.xml must list each")

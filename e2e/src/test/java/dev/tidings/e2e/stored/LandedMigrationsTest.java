@@ -39,7 +39,9 @@ class LandedMigrationsTest {
 
     @Test
     void flyway_and_the_printed_script_have_the_same_migrations() throws IOException {
-        assertThat(migrations("postgres")).hasSize(Migrations.latest());
+        assertThat(migrations("postgres"))
+                .filteredOn(file -> file.toString().contains("/migrations/"))
+                .hasSize(Migrations.latest());
     }
 
     /** Returns lines as {@code sha256sum} prints them. */

@@ -1,7 +1,8 @@
 package org.example.events;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Date;
+import org.jspecify.annotations.Nullable;
+
 /** A JavaBean, as from a shared jar that knows nothing of Tidings. */
 public class BookLent {
 

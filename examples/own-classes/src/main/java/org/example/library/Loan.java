@@ -1,10 +1,11 @@
 package org.example.library;
 
 import jakarta.persistence.Entity;
-import org.jspecify.annotations.Nullable;
-import org.springframework.data.domain.AbstractAggregateRoot;
 import java.util.Date;
 import org.example.events.BookLent;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.AbstractAggregateRoot;
+
 /** Spring Data raises the registered events when a repository saves the loan. */
 @Entity
 public class Loan extends AbstractAggregateRoot<Loan> {

@@ -1,20 +1,22 @@
 package org.example.library;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.tidings.spring.test.AutoConfigureTidings;
-import org.springframework.context.annotation.Import;
-import java.time.Duration;
-import dev.tidings.spring.test.TestMessages;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.time.Instant;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeAll;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tidings.spring.test.AutoConfigureTidings;
+import dev.tidings.spring.test.TestMessages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import org.awaitility.Awaitility;
+import org.example.events.BookLent;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import java.util.Date;
-import org.example.events.BookLent;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
 @SpringBootTest
 @AutoConfigureTidings
 @Import(TestDatabase.class)
@@ -41,7 +43,9 @@ class LibraryTest {
         loans.save(loan);
         loans.save(Loan.of("978-1", "bob", null));
 
-        assertThat(messages.published(BookLent.class)).extracting(BookLent::getIsbn).containsExactly("978-0", "978-1");
+        assertThat(messages.published(BookLent.class))
+                .extracting(BookLent::getIsbn)
+                .containsExactly("978-0", "978-1");
         assertThat(jdbc.sql("select isbn from reminder").query().singleColumn()).containsExactly("978-0");
     }
 

@@ -4,7 +4,6 @@ package dev.tidings.e2e.gettingstarted.spring;
 import dev.tidings.EventType;
 import dev.tidings.Publisher;
 import dev.tidings.Subject;
-import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.spring.Subscribe;
 import java.nio.file.Path;
@@ -26,27 +25,22 @@ public class WelcomeApplication {
 
     public record NewUser(String email, String name) {}
 
-    /** Starts a broker and a database in this process. With your own, set the properties in application.yml instead. */
+    /** Starts a database in this process. With your own, set the properties in application.yml instead. */
     public static void main(String[] args) {
-        var broker = EmbeddedBroker.at(Path.of("data", "broker")).start();
         var database = EmbeddedDatabase.at(Path.of("data", "database")).start();
-        Runnable stop = () -> {
-            database.close();
-            broker.close();
-        };
-        SpringApplication.getShutdownHandlers().add(stop);
+        SpringApplication.getShutdownHandlers().add(database::close);
         try {
-            SpringApplication.run(WelcomeApplication.class, settings(broker, database));
+            SpringApplication.run(WelcomeApplication.class, settings(database));
         } catch (RuntimeException e) {
-            stop.run();
+            database.close();
             throw e;
         }
     }
 
-    static String[] settings(EmbeddedBroker broker, EmbeddedDatabase database) {
+    static String[] settings(EmbeddedDatabase database) {
         return new String[] {
             "--spring.application.name=welcome",
-            "--tidings.broker.uri=" + broker.uri(),
+            "--tidings.broker.type=postgres",
             "--spring.datasource.url=" + database.jdbcUrl(),
             "--spring.datasource.username=" + database.user(),
             "--spring.datasource.password=" + database.password()

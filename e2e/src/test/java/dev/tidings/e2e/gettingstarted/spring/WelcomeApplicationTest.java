@@ -24,7 +24,7 @@ class WelcomeApplicationTest extends WelcomePageTest {
                         "server.port=0",
                         "server.address=127.0.0.1",
                         "tidings.subscriptions.[email.user.created.queue].retry.attempts=1")
-                .run(WelcomeApplication.settings(broker, database));
+                .run(WelcomeApplication.settings(database));
         try (application) {
             int port =
                     ((WebServerApplicationContext) application).getWebServer().getPort();
