@@ -35,7 +35,7 @@ public final class BuiltArtifacts {
         link(Tools.REPOSITORY.resolve("dev"), repository.resolve("dev"), "tidings");
 
         var bom = Tools.ROOT.resolve("bom/pom.xml");
-        var version = firstGroups(VERSION, bom).getFirst();
+        var version = version();
         var modules = firstGroups(MODULE, bom).stream()
                 .filter(module -> !NO_LIBRARIES.contains(module))
                 .toList();
@@ -48,6 +48,10 @@ public final class BuiltArtifacts {
             for (var module : modules) install(module, version, repository);
         }
         return repository;
+    }
+
+    static String version() throws IOException {
+        return firstGroups(VERSION, Tools.ROOT.resolve("bom/pom.xml")).getFirst();
     }
 
     private static void install(String module, String version, Path repository) throws IOException {
