@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
             "",
             "Environment:",
             "  TIDINGS_BROKER_URI          amqp://user:password@host:5672/vhost, or amqps://",
+            "  TIDINGS_BROKER_TYPE         postgres keeps the queues in the database; then leave out TIDINGS_BROKER_URI",
             "  TIDINGS_DATABASE_URL        jdbc:postgresql://host:5432/database",
             "  TIDINGS_DATABASE_USER       the role that owns the service's schema",
             "  TIDINGS_DATABASE_PASSWORD   its password",

@@ -48,6 +48,13 @@ class LauncherTest {
         assertThat(execute("dance")).isEqualTo(2);
     }
 
+    @Test
+    void an_unknown_transport_gets_a_list_of_transports() {
+        assertThat(execute("demo", "--transport", "pigeon")).isEqualTo(2);
+
+        assertThat(err.toString().lines()).first().asString().contains("pigeon", "rabbitmq", "postgres");
+    }
+
     private int execute(String... arguments) {
         return Launcher.commandLine()
                 .setOut(new PrintWriter(out, true))

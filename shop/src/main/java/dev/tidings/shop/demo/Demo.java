@@ -2,6 +2,7 @@ package dev.tidings.shop.demo;
 
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.rabbitmq.RabbitAddress;
 import dev.tidings.shop.email.EmailService;
 import dev.tidings.shop.gateway.PaymentGateway;
@@ -41,7 +42,8 @@ public final class Demo implements AutoCloseable {
     private boolean closed;
     private @Nullable Observer observer;
     private @Nullable Consumer<URI> linkPrinter;
-    private URI broker = URI.create("amqp://127.0.0.1");
+    private @Nullable URI broker;
+    private @Nullable QueueClient queues;
     private DatabaseAccess database = new DatabaseAccess("", "", "");
 
     public Demo(DemoSettings settings) {
@@ -68,6 +70,8 @@ public final class Demo implements AutoCloseable {
     /** Starts each part after the parts that it needs. */
     private void startParts(Consumer<String> progress) {
         startServers(progress);
+        FormerTransport.requireSame(settings, database);
+        if (settings.transport() == Transport.POSTGRES) queues(); // creates the schema that FormerTransport looks for
         startServices(progress);
         var printer = linkPrinter;
         if (printer != null)
@@ -81,13 +85,12 @@ public final class Demo implements AutoCloseable {
         var servers = new SideBySide(progress);
         var realDatabase = settings.database();
         if (realDatabase == null) servers.begin(Part.DATABASE, former -> embeddedDatabase());
-        var realBroker = settings.broker();
-        if (realBroker == null) servers.begin(Part.BROKER, former -> embeddedBroker());
+        if (settings.embedsBroker()) servers.begin(Part.BROKER, former -> embeddedBroker());
         servers.begin(Part.SMTP, former -> Mailbox.start(portOf(Part.SMTP)));
         servers.begin(Part.GATEWAY, former -> PaymentGateway.start(portOf(Part.GATEWAY)));
         servers.finish(this::keep);
         database = realDatabase == null ? accessTo(running(EmbeddedDatabase.class)) : realDatabase;
-        broker = realBroker == null ? running(EmbeddedBroker.class).uri() : realBroker;
+        broker = settings.embedsBroker() ? running(EmbeddedBroker.class).uri() : settings.broker();
     }
 
     /**
@@ -171,7 +174,14 @@ public final class Demo implements AutoCloseable {
 
     /** Passes each event from now on to {@code follower}, one at a time, on a separate thread. */
     void follow(Consumer<SeenEvent> follower) {
-        keep("event feed", EventFeed.open(broker, follower));
+        keep("event feed", EventFeed.open(queues(), follower));
+    }
+
+    /** Connects at the first call. */
+    synchronized QueueClient queues() {
+        requireOpen();
+        if (queues == null) queues = keep("queue client", QueueClient.open(broker, database));
+        return queues;
     }
 
     /** Tells {@code listener} when a part stops and when it is back, until the demo closes. */
@@ -196,7 +206,7 @@ public final class Demo implements AutoCloseable {
     synchronized void announceIn(Path checkout) {
         requireOpen();
         var variables = new TreeMap<String, String>();
-        if (settings.broker() == null) variables.put("TIDINGS_BROKER_URI", broker.toString());
+        if (settings.embedsBroker()) variables.put("TIDINGS_BROKER_URI", broker().toString());
         if (settings.database() == null) {
             variables.put("TIDINGS_DATABASE_URL", database.jdbcUrl());
             variables.put("TIDINGS_DATABASE_USER", database.user());
@@ -210,6 +220,7 @@ public final class Demo implements AutoCloseable {
     }
 
     URI broker() {
+        if (broker == null) throw new IllegalStateException("the demo has no broker");
         return broker;
     }
 
@@ -284,7 +295,8 @@ public final class Demo implements AutoCloseable {
         var properties = new TreeMap<>(more);
         properties.put("server.port", String.valueOf(portOf(part)));
         properties.put("server.address", "127.0.0.1");
-        properties.put("tidings.broker.uri", broker.toString());
+        properties.put("tidings.broker.type", settings.transport().toString());
+        if (broker != null) properties.put("tidings.broker.uri", broker.toString());
         properties.put("tidings.database.url", database.jdbcUrl());
         properties.put("tidings.database.user", database.user());
         properties.put("tidings.database.password", database.password());
@@ -317,7 +329,7 @@ public final class Demo implements AutoCloseable {
      */
     private boolean isNeeded(Part part) {
         return switch (part) {
-            case BROKER -> settings.broker() == null;
+            case BROKER -> settings.embedsBroker();
             case DATABASE ->
                 settings.database() == null && !DemoState.of(settings).hasOrphanedDatabase();
             case CONSOLE -> linkPrinter != null;
@@ -335,8 +347,7 @@ public final class Demo implements AutoCloseable {
                 service(Part.INVENTORY, "/products"),
                 service(Part.PAYMENTS, "/payments/…"),
                 new Listener("gateway", http(Part.GATEWAY, "/books").toString(), "simulated; PUT /faults breaks it"),
-                new Listener(
-                        "broker", brokerForPeople(), settings.broker() == null ? "embedded" : "TIDINGS_BROKER_URI"),
+                transport(),
                 new Listener(
                         "database",
                         database.toString(),
@@ -355,9 +366,11 @@ public final class Demo implements AutoCloseable {
     }
 
     /** Shows the password of the embedded broker only. */
-    private String brokerForPeople() {
-        if (settings.broker() == null) return broker.toString();
-        return broker.getScheme() + "://" + RabbitAddress.of(broker);
+    private Listener transport() {
+        if (broker == null)
+            return new Listener("queues", "schema " + PostgresBroker.DEFAULT_SCHEMA, "in the database; no broker");
+        if (settings.embedsBroker()) return new Listener("broker", broker.toString(), "embedded");
+        return new Listener("broker", broker.getScheme() + "://" + RabbitAddress.of(broker), "TIDINGS_BROKER_URI");
     }
 
     private Listener service(Part part, String path) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Environment:",
+            "  TIDINGS_BROKER_TYPE     the default of --transport",
             "  TIDINGS_BROKER_URI      uses this broker instead of the embedded one: amqp://user:password@host:5672",
             "  TIDINGS_DATABASE_URL    uses this database instead: jdbc:postgresql://host:5432/database,",
             "                          with TIDINGS_DATABASE_USER and TIDINGS_DATABASE_PASSWORD",
@@ -80,8 +82,17 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--directory",
             paramLabel = "<path>",
-            description = "Data directory of the embedded parts; default ${DEFAULT-VALUE}.")
-    private Path directory = CHECKOUT.resolve(".tidings/demo");
+            description = "Data directory of the embedded parts; default .tidings/demo in the repository, and"
+                    + " .tidings/demo-postgres with --transport postgres.")
+    private @Nullable Path directory;
+
+    @Option(
+            names = "--transport",
+            paramLabel = "<name>",
+            defaultValue = "${env:TIDINGS_BROKER_TYPE:-rabbitmq}",
+            description = "Place of the queues: rabbitmq for an AMQP broker, or postgres for the database, without a"
+                    + " broker; default ${DEFAULT-VALUE}.")
+    private Transport transport = Transport.RABBITMQ;
 
     @Override
     public Integer call() throws InterruptedException, IOException {
@@ -93,10 +104,17 @@ public final class DemoCommand implements Callable<Integer> {
         if (consolePort < 0 || consolePort > HIGHEST_PORT)
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--console-port must be a number from 0 to " + HIGHEST_PORT + ".");
-        var settings = DemoSettings.of(directory.toAbsolutePath().normalize(), System.getenv())
+        var settings = DemoSettings.of(directory().toAbsolutePath().normalize(), System.getenv())
+                .on(transport)
                 .withPort(Part.CONSOLE, consolePort);
         var screen = Screen.of(spec.commandLine().getOut());
         return once ? runOnce(settings, screen) : follow(settings, screen);
+    }
+
+    /** Each transport has its own default, because waiting messages do not move between them. */
+    private Path directory() {
+        if (directory != null) return directory;
+        return CHECKOUT.resolve(transport == Transport.POSTGRES ? ".tidings/demo-postgres" : ".tidings/demo");
     }
 
     /** Runs until a signal ends the process; a shutdown hook then stops the parts. */

@@ -6,6 +6,7 @@ import dev.tidings.operations.services.Services;
 import java.io.IOException;
 import java.net.URI;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The standalone console over all services. This is the only class of the shop that uses more than the public API. */
 final class DemoConsole implements AutoCloseable {
@@ -16,14 +17,15 @@ final class DemoConsole implements AutoCloseable {
         this.console = console;
     }
 
-    /** @param printer shows the link that somebody asks for on the login page */
-    static DemoConsole start(int port, DatabaseAccess database, URI broker, Consumer<URI> printer) {
+    /**
+     * @param broker null if the queues are in the database
+     * @param printer shows the link that somebody asks for on the login page
+     */
+    static DemoConsole start(int port, DatabaseAccess database, @Nullable URI broker, Consumer<URI> printer) {
         try {
-            var services = Services.builder()
-                    .database(database.jdbcUrl(), database.user(), database.password())
-                    .broker(broker.toString())
-                    .build();
-            return new DemoConsole(StandaloneConsole.on(services)
+            var services = Services.builder().database(database.jdbcUrl(), database.user(), database.password());
+            if (broker != null) services.broker(broker.toString());
+            return new DemoConsole(StandaloneConsole.on(services.build())
                     .port(port)
                     .printLinks(printer)
                     .start());

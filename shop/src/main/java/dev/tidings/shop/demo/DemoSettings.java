@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory data of the embedded parts, and the log
  * @param programs directory for the unpacked programs of PostgreSQL; later starts reuse it
- * @param broker a real broker; null means the embedded one
+ * @param broker a real broker; null means the embedded one, if the transport needs a broker
  * @param database a real database; null means the embedded one
  */
 public record DemoSettings(
@@ -20,23 +20,48 @@ public record DemoSettings(
         Path programs,
         Ports ports,
         @Nullable URI broker,
-        @Nullable DatabaseAccess database) {
+        @Nullable DatabaseAccess database,
+        Transport transport) {
+
+    public DemoSettings {
+        if (transport == Transport.POSTGRES && broker != null)
+            throw new DemoException("TIDINGS_BROKER_URI is set, but the transport postgres uses no broker."
+                    + " Unset the variable, or start with --transport rabbitmq.");
+    }
+
+    /** Uses the default transport. */
+    public DemoSettings(
+            Path directory, Path programs, Ports ports, @Nullable URI broker, @Nullable DatabaseAccess database) {
+        this(directory, programs, ports, broker, database, Transport.RABBITMQ);
+    }
 
     /**
      * Uses the broker of {@code TIDINGS_BROKER_URI} and the database of {@code TIDINGS_DATABASE_URL} if they are set.
      */
     static DemoSettings of(Path directory, Map<String, String> environment) {
+        // The services would obey such a variable, but the event feed would not.
+        for (var variable : environment.keySet())
+            if (variable.startsWith("TIDINGS_BROKER_POSTGRES_"))
+                throw new DemoException(variable + " is set, but the demo chooses the place of its queues. Unset it.");
         var programs = directory.resolve("programs");
         return new DemoSettings(directory, programs, Ports.DOCUMENTED, brokerOf(environment), databaseOf(environment));
     }
 
     /** Returns a copy with another data directory. */
     DemoSettings in(Path elsewhere) {
-        return new DemoSettings(elsewhere, programs, ports, broker, database);
+        return new DemoSettings(elsewhere, programs, ports, broker, database, transport);
     }
 
     DemoSettings withPort(Part part, int port) {
-        return new DemoSettings(directory, programs, ports.with(part, port), broker, database);
+        return new DemoSettings(directory, programs, ports.with(part, port), broker, database, transport);
+    }
+
+    DemoSettings on(Transport chosen) {
+        return new DemoSettings(directory, programs, ports, broker, database, chosen);
+    }
+
+    boolean embedsBroker() {
+        return transport == Transport.RABBITMQ && broker == null;
     }
 
     boolean isOnRealParts() {

@@ -1,60 +1,89 @@
 package dev.tidings.shop.demo;
 
-import com.rabbitmq.client.BuiltinExchangeType;
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Connection;
-import java.io.IOException;
-import java.net.URI;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Delivery;
+import dev.tidings.spi.TemporaryConsumer;
+import dev.tidings.spi.Topology;
 import java.time.Instant;
-import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Receives all events with a plain AMQP client: consumers do not need Tidings. The queue is deleted with the
- * connection.
- */
+/** Receives all events through a temporary queue, which ends with the feed. */
 final class EventFeed implements AutoCloseable {
 
-    private static final List<String> EXCHANGES =
-            List.of("user.events", "email.events", "order.events", "inventory.events");
+    private static final Logger log = LoggerFactory.getLogger(EventFeed.class);
+    private static final int PREFETCH = 256;
 
-    private final Connection connection;
+    /** A terminal can block, and the thread of the transport must not. */
+    private final ExecutorService worker = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("demo-feed").factory());
 
-    private EventFeed(Connection connection) {
-        this.connection = connection;
+    private final CompletableFuture<String> created = new CompletableFuture<>();
+    private final Consumer<SeenEvent> follower;
+    private final Broker.Consumption consumption;
+
+    private EventFeed(Broker broker, Consumer<SeenEvent> follower) {
+        this.follower = follower;
+        var name = "demo.feed." + UUID.randomUUID().toString().substring(0, 8);
+        var bindings = QueueClient.EXCHANGES.stream()
+                .map(exchange -> new Topology.Binding(exchange, "#", name))
+                .collect(Collectors.toSet());
+        consumption = broker.consumeTemporary(name, bindings, PREFETCH, new Receiver());
     }
 
-    /** @param follower receives one event at a time, on a thread of the connection */
-    static EventFeed open(URI broker, Consumer<SeenEvent> follower) {
-        var connection = PlainConnection.open(broker, "tidings demo: event feed");
+    /**
+     * Returns when the queue exists.
+     *
+     * @param follower receives one event at a time, on the feed's thread
+     */
+    static EventFeed open(QueueClient client, Consumer<SeenEvent> follower) {
+        var feed = new EventFeed(client.broker(), follower);
         try {
-            follow(connection.createChannel(), follower);
-            return new EventFeed(connection);
-        } catch (IOException e) {
-            connection.abort(2000);
-            throw new DemoException("The demo cannot follow the events: " + e, e);
+            client.await("follow the events", feed.created);
+            return feed;
+        } catch (DemoException e) {
+            feed.close();
+            throw e;
         }
     }
 
     @Override
     public void close() {
-        connection.abort(2000);
+        worker.shutdownNow();
+        consumption.giveBack();
     }
 
-    private static void follow(Channel channel, Consumer<SeenEvent> follower) throws IOException {
-        var queue = channel.queueDeclare("", false, true, true, null).getQueue();
-        for (var exchange : EXCHANGES) {
-            channel.exchangeDeclare(exchange, BuiltinExchangeType.TOPIC, true);
-            channel.queueBind(queue, exchange, "#");
+    private final class Receiver implements TemporaryConsumer {
+
+        @Override
+        public void created(String address) {
+            created.complete(address);
         }
-        channel.basicConsume(
-                queue,
-                true,
-                (tag, delivery) -> {
-                    var envelope = delivery.getEnvelope();
-                    follower.accept(SeenEvent.of(
-                            envelope.getExchange(), envelope.getRoutingKey(), delivery.getBody(), Instant.now()));
-                },
-                tag -> {});
+
+        @Override
+        public void delivered(Delivery delivery) {
+            var seenAt = Instant.now();
+            var message = delivery.message();
+            try {
+                worker.execute(() -> {
+                    delivery.ack();
+                    follower.accept(SeenEvent.of(message.exchange(), message.routingKey(), message.body(), seenAt));
+                });
+            } catch (RejectedExecutionException closed) {
+                delivery.ack();
+            }
+        }
+
+        @Override
+        public void lost(String address) {
+            if (!worker.isShutdown()) log.warn("the event feed lost its queue, and may miss events: queue={}", address);
+        }
     }
 }

@@ -45,7 +45,7 @@ final class PartWatch implements AutoCloseable {
 
     private final DemoSettings settings;
     private final DatabaseAccess access;
-    private final RabbitAddress brokerAddress;
+    private final @Nullable RabbitAddress brokerAddress;
     private final Consumer<Change> listener;
     private final Map<Part, Integer> misses = new EnumMap<>(Part.class);
 
@@ -55,10 +55,10 @@ final class PartWatch implements AutoCloseable {
 
     record Change(boolean isBack, String text) {}
 
-    PartWatch(DemoSettings settings, DatabaseAccess database, URI broker, Consumer<Change> listener) {
+    PartWatch(DemoSettings settings, DatabaseAccess database, @Nullable URI broker, Consumer<Change> listener) {
         this.settings = settings;
         this.access = database;
-        this.brokerAddress = RabbitAddress.of(broker);
+        this.brokerAddress = broker == null ? null : RabbitAddress.of(broker);
         this.listener = listener;
     }
 
@@ -103,6 +103,7 @@ final class PartWatch implements AutoCloseable {
     }
 
     private void askBroker() throws IOException, TimeoutException {
+        if (brokerAddress == null) return; // the queues are in the database
         var kept = broker;
         if (kept != null && kept.isOpen()) return;
         var factory = brokerAddress.configure(new ConnectionFactory());

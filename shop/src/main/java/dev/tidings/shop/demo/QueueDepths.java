@@ -1,15 +1,11 @@
 package dev.tidings.shop.demo;
 
-import com.rabbitmq.client.Connection;
-import java.io.IOException;
-import java.net.URI;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
 
 /** Counts waiting messages and dead letters, directly in broker and database. */
-final class QueueDepths implements AutoCloseable {
+final class QueueDepths {
 
     /** The services' queues, each with the schema that stores its unhandled messages. */
     private static final List<Queue> QUEUES = List.of(
@@ -23,18 +19,14 @@ final class QueueDepths implements AutoCloseable {
             new Queue("saga.order", "order_service_tidings"),
             new Queue("saga.order.1.replies", "order_service_tidings"));
 
-    private final Connection connection;
+    private final QueueClient client;
     private final DatabaseAccess database;
 
     private record Queue(String name, String schema) {}
 
-    private QueueDepths(Connection connection, DatabaseAccess database) {
-        this.connection = connection;
+    QueueDepths(QueueClient client, DatabaseAccess database) {
+        this.client = client;
         this.database = database;
-    }
-
-    static QueueDepths of(URI broker, DatabaseAccess database) {
-        return new QueueDepths(PlainConnection.open(broker, "tidings demo: queue depths"), database);
     }
 
     /** Counts messages in the queues, and stored messages that wait for another attempt. */
@@ -64,17 +56,9 @@ final class QueueDepths implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        connection.abort(2000);
-    }
-
-    /** Uses a separate channel, because the broker closes it if the queue is missing. */
     private int depth(String queue) {
-        try (var channel = connection.createChannel()) {
-            return Math.toIntExact(channel.messageCount(queue));
-        } catch (IOException | TimeoutException e) {
-            throw new DemoException("Cannot read the depth of queue " + queue + ": " + e, e);
-        }
+        var depth = client.broker().depths(List.of(queue)).get(queue);
+        if (depth == null) throw new DemoException("Cannot read the depth of queue " + queue + ": " + client.state());
+        return Math.toIntExact(depth.waiting());
     }
 }

@@ -43,14 +43,13 @@ final class Rehearsal {
      * @param follower receives each event as it passes
      */
     static List<Check> run(Demo demo, Consumer<SeenEvent> follower) throws InterruptedException {
-        try (var queues = QueueDepths.of(demo.broker(), demo.database())) {
-            var seen = new ConcurrentLinkedQueue<SeenEvent>();
-            Consumer<SeenEvent> remember = seen::add;
-            demo.follow(remember.andThen(follower));
-            var run = UUID.randomUUID().toString().substring(0, 8);
-            var stage = new Stage(run, demo.client(), demo.mailbox(), seen);
-            return run(List.of(new UserRehearsal(stage), new OrderRehearsal(stage)), queues);
-        }
+        var queues = new QueueDepths(demo.queues(), demo.database());
+        var seen = new ConcurrentLinkedQueue<SeenEvent>();
+        Consumer<SeenEvent> remember = seen::add;
+        demo.follow(remember.andThen(follower));
+        var run = UUID.randomUUID().toString().substring(0, 8);
+        var stage = new Stage(run, demo.client(), demo.mailbox(), seen);
+        return run(List.of(new UserRehearsal(stage), new OrderRehearsal(stage)), queues);
     }
 
     private static List<Check> run(List<? extends Act> acts, QueueDepths queues) throws InterruptedException {

@@ -60,10 +60,10 @@ final class UserRehearsal implements Rehearsal.Act {
     @Override
     public List<Check> compare() throws InterruptedException {
         var checks = new ArrayList<Check>();
-        checks.add(count("user.created events seen by an AMQP consumer", events("user.created")));
+        checks.add(count("user.created events seen by another consumer", events("user.created")));
         checks.add(count("welcome mails in the sink", mails()));
         checks.add(each("each mail's Message-ID is its event's id", this::hasMailOfItsEvent));
-        checks.add(count("email.sent events seen by an AMQP consumer", events("email.sent")));
+        checks.add(count("email.sent events seen by another consumer", events("email.sent")));
         checks.add(each("one correlation id: request, event, mail, email.sent", this::isCorrelated));
         checks.add(new Check("GET /emails lists 3", String.valueOf(listed()), listed() == NAMES.size()));
         return checks;

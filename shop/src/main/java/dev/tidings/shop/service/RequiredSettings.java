@@ -9,6 +9,8 @@ import org.springframework.context.ApplicationListener;
 /** Checks the required settings before a service starts. */
 final class RequiredSettings implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
+    private static final String BROKER_URI = "tidings.broker.uri";
+
     /**
      * Property → environment variable with an example. There are no defaults, because a published password is not
      * secret.
@@ -16,7 +18,9 @@ final class RequiredSettings implements ApplicationListener<ApplicationEnvironme
     private static final Map<String, String> REQUIRED = new LinkedHashMap<>();
 
     static {
-        REQUIRED.put("tidings.broker.uri", "TIDINGS_BROKER_URI, such as amqp://user:password@127.0.0.1:5672");
+        REQUIRED.put(
+                BROKER_URI,
+                "TIDINGS_BROKER_URI, such as amqp://user:password@127.0.0.1:5672, or else TIDINGS_BROKER_TYPE=postgres");
         REQUIRED.put("tidings.database.url", "TIDINGS_DATABASE_URL, such as jdbc:postgresql://127.0.0.1:5432/shop");
         REQUIRED.put("tidings.database.user", "TIDINGS_DATABASE_USER, the role that owns the service's schema");
         REQUIRED.put("tidings.database.password", "TIDINGS_DATABASE_PASSWORD, that role's password");
@@ -25,7 +29,12 @@ final class RequiredSettings implements ApplicationListener<ApplicationEnvironme
     @Override
     public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
         var environment = event.getEnvironment();
+        boolean needsBroker = !"postgres".equalsIgnoreCase(environment.getProperty("tidings.broker.type"));
+        if (!needsBroker && !isMissing(BROKER_URI, environment.getProperty(BROKER_URI)))
+            throw new ServiceStartException(
+                    "TIDINGS_BROKER_URI is set, but TIDINGS_BROKER_TYPE=postgres uses no broker. Unset one of the two.");
         var missing = REQUIRED.entrySet().stream()
+                .filter(setting -> needsBroker || !setting.getKey().equals(BROKER_URI))
                 .filter(setting -> isMissing(setting.getKey(), environment.getProperty(setting.getKey())))
                 .map(Map.Entry::getValue)
                 .toList();

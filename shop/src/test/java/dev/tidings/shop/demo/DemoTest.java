@@ -109,6 +109,18 @@ class DemoTest {
         }
     }
 
+    @Test
+    void a_database_that_was_used_with_a_broker_is_refused_without_one(World world, @TempDir Path directory) {
+        var free = World.settings(directory);
+        var settings = new DemoSettings(
+                directory, free.programs(), free.ports(), null, world.demo().database());
+        try (var demo = new Demo(settings.on(Transport.POSTGRES))) {
+            assertThatThrownBy(() -> demo.start(part -> {}))
+                    .isInstanceOf(DemoException.class)
+                    .hasMessageContainingAll("TIDINGS_DATABASE_URL", "--transport rabbitmq");
+        }
+    }
+
     private record Operator(Map<String, String> variables) {
 
         void awaitStory(@Nullable String id, String... facts) {

@@ -88,6 +88,17 @@ class ServiceAloneTest {
                 .hasMessageNotContaining("secret");
     }
 
+    @Test
+    void a_service_refuses_a_broker_beside_queues_in_postgres() {
+        assertThatThrownBy(() -> UserService.SERVICE.start(Map.of(
+                        "tidings.broker.type",
+                        "postgres",
+                        "tidings.broker.uri",
+                        "amqp://127.0.0.1:" + FreePort.take())))
+                .isInstanceOf(ServiceStartException.class)
+                .hasMessageContainingAll("TIDINGS_BROKER_URI is set", "TIDINGS_BROKER_TYPE");
+    }
+
     private static void goAway(AutoCloseable part) throws Exception {
         part.close();
     }
