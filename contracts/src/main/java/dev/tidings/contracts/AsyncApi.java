@@ -22,6 +22,8 @@ public final class AsyncApi {
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final String SCHEMAS = "#/components/schemas/";
 
+    private static final String RABBITMQ = "rabbitmq";
+
     private AsyncApi() {}
 
     /**
@@ -32,7 +34,12 @@ public final class AsyncApi {
      * @param contracts one for each type, as from {@link ContractFolder#latest()}
      */
     public static String document(String title, String version, Collection<Contract> contracts) {
-        return document(title, version, ofCommands(contracts, false), ofCommands(contracts, true));
+        return document(title, version, contracts, RABBITMQ);
+    }
+
+    /** Does the same as {@link #document(String, String, Collection)}, for the broker with this {@code Broker.system()}. */
+    public static String document(String title, String version, Collection<Contract> contracts, String system) {
+        return document(title, version, ofCommands(contracts, false), ofCommands(contracts, true), system);
     }
 
     private static List<Contract> ofCommands(Collection<Contract> contracts, boolean wanted) {
@@ -49,6 +56,16 @@ public final class AsyncApi {
      */
     public static String document(
             String title, String version, Collection<Contract> sent, Collection<Contract> received) {
+        return document(title, version, sent, received, RABBITMQ);
+    }
+
+    /**
+     * Describes the messages that a service sends and receives through a broker.
+     *
+     * @param system as {@code Broker.system()}. Only {@code rabbitmq}, the default, adds AMQP bindings
+     */
+    public static String document(
+            String title, String version, Collection<Contract> sent, Collection<Contract> received, String system) {
         var document = JSON.createObjectNode().put("asyncapi", "3.0.0");
         document.putObject("info").put("title", title).put("version", version);
         document.put("defaultContentType", "application/cloudevents+json");
@@ -61,7 +78,7 @@ public final class AsyncApi {
         for (var contract : received) operations.set("receive." + contract.type(), operation("receive", contract));
         for (var contract :
                 Stream.concat(sent.stream(), received.stream()).distinct().toList()) {
-            channels.set(contract.type(), channel(contract));
+            channels.set(contract.type(), channel(contract, system));
             messages.set(contract.type(), message(contract));
             if (!BinaryForm.headersOf(contract).isObject())
                 schemas.set(className(contract) + "Message", envelope(contract));
@@ -71,14 +88,14 @@ public final class AsyncApi {
     }
 
     /** Returns the channel. A reply has no address, because it goes to the queue that its command names. */
-    private static ObjectNode channel(Contract contract) {
+    private static ObjectNode channel(Contract contract, String system) {
         var channel = JSON.createObjectNode();
         if (contract.kind().equals("reply")) channel.putNull("address");
         else channel.put("address", contract.routingKey());
         channel.putObject("messages")
                 .putObject(contract.type())
                 .put("$ref", "#/components/messages/" + contract.type());
-        if (!contract.exchange().isEmpty()) {
+        if (system.equals(RABBITMQ) && !contract.exchange().isEmpty()) {
             var amqp = channel.putObject("bindings").putObject("amqp").put("is", "routingKey");
             amqp.putObject("exchange")
                     .put("name", contract.exchange())

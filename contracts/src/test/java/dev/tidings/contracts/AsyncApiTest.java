@@ -57,4 +57,14 @@ class AsyncApiTest {
                             .isFalse());
         }
     }
+
+    @Test
+    void only_rabbitmq_has_amqp_bindings(@TempDir Path directory) {
+        var contracts = ContractFolder.at(directory);
+        contracts.accept(CloudEventsJson.format(), OrderPlaced.class);
+
+        assertThat(AsyncApi.document("orders", "1", contracts.latest())).contains("amqp");
+        assertThat(AsyncApi.document("orders", "1", contracts.latest(), "postgresql"))
+                .doesNotContain("amqp");
+    }
 }

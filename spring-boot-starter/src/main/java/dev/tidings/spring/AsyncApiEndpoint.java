@@ -21,17 +21,19 @@ public final class AsyncApiEndpoint {
     private final MessageFormat format;
     private final String name;
     private final String version;
+    private final String system;
 
-    AsyncApiEndpoint(ApplicationMessages messages, MessageFormat format, String name, String version) {
+    AsyncApiEndpoint(ApplicationMessages messages, MessageFormat format, String name, String version, String system) {
         this.messages = messages;
         this.format = format;
         this.name = name;
         this.version = version;
+        this.system = system;
     }
 
     @ReadOperation(produces = "application/json")
     public String document() {
-        return AsyncApi.document(name, version, contracts(messages.sent()), contracts(messages.received()));
+        return AsyncApi.document(name, version, contracts(messages.sent()), contracts(messages.received()), system);
     }
 
     @ReadOperation(produces = "text/html")

@@ -1,8 +1,10 @@
 package dev.tidings.spring;
 
 import dev.tidings.contracts.RecordContracts;
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -29,13 +31,18 @@ class ContractsConfiguration {
         @Bean
         @ConditionalOnMissingBean
         AsyncApiEndpoint tidingsAsyncApiEndpoint(
-                TidingsAutoConfiguration.Declarations declarations, MessageFormat format, Environment environment) {
+                TidingsAutoConfiguration.Declarations declarations,
+                MessageFormat format,
+                Environment environment,
+                ObjectProvider<Broker> brokers) {
+            var broker = brokers.getIfUnique();
             var name = environment.getProperty("spring.application.name", "application");
             return new AsyncApiEndpoint(
                     declarations.messages(name),
                     format,
                     name,
-                    environment.getProperty("spring.application.version", "0"));
+                    environment.getProperty("spring.application.version", "0"),
+                    broker == null ? "rabbitmq" : broker.system());
         }
     }
 }

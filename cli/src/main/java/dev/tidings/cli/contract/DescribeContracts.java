@@ -37,15 +37,26 @@ final class DescribeContracts implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private Path to;
 
+    @Option(
+            names = "--transport",
+            paramLabel = "NAME",
+            description = "rabbitmq or postgres. Only rabbitmq adds AMQP bindings. Default: ${DEFAULT-VALUE}.")
+    private String transport = "rabbitmq";
+
     @Override
     public Integer call() throws IOException {
+        var system = switch (transport) {
+            case "rabbitmq" -> transport;
+            case "postgres" -> "postgresql";
+            default -> throw new ParameterException(spec.commandLine(), "--transport must be rabbitmq or postgres.");
+        };
         var contracts = ContractFolder.at(folder).latest();
         if (contracts.isEmpty())
             throw new ParameterException(spec.commandLine(), "There are no accepted contracts in " + folder);
         var title = folder.toAbsolutePath().normalize().getFileName().toString();
         Files.createDirectories(to);
         Files.writeString(to.resolve("index.html"), ContractPage.html(title, contracts));
-        Files.writeString(to.resolve("asyncapi.json"), AsyncApi.document(title, "1.0.0", contracts));
+        Files.writeString(to.resolve("asyncapi.json"), AsyncApi.document(title, "1.0.0", contracts, system));
         var out = spec.commandLine().getOut();
         out.println(to.resolve("index.html"));
         out.println(to.resolve("asyncapi.json"));
