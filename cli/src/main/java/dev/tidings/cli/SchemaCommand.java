@@ -2,6 +2,7 @@ package dev.tidings.cli;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.postgres.Migrations;
+import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,9 +29,13 @@ final class SchemaCommand implements Runnable {
             names = "--schema",
             paramLabel = "NAME",
             defaultValue = PostgresStore.DEFAULT_SCHEMA,
-            description = "Schema for the tables, created if it does not exist. Default: ${DEFAULT-VALUE}.")
+            description = "Schema for the tables, created if it does not exist. Default: ${DEFAULT-VALUE}, or "
+                    + PostgresBroker.DEFAULT_SCHEMA + " with --broker.")
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private String schema;
+
+    @Option(names = "--broker", description = "Print the tables of the queues in PostgreSQL, not those of a service.")
+    private boolean broker;
 
     @Option(
             names = "--after",
@@ -43,11 +48,18 @@ final class SchemaCommand implements Runnable {
     public void run() {
         try {
             var out = spec.commandLine().getOut();
-            out.print(Migrations.script(schema, after));
+            out.print(script());
             out.flush();
         } catch (ConfigurationException e) {
             var option = after < 0 || after > Migrations.latest() ? "--after: " : "--schema: ";
             throw new ParameterException(spec.commandLine(), option + e.getMessage());
         }
+    }
+
+    private String script() {
+        if (!broker) return Migrations.script(schema, after);
+        if (after != 0) throw new ParameterException(spec.commandLine(), "--after does not apply to --broker.");
+        boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--schema");
+        return "begin;\n" + PostgresBroker.script(isNamed ? schema : PostgresBroker.DEFAULT_SCHEMA) + "\ncommit;\n";
     }
 }

@@ -66,4 +66,12 @@ class SchemaCommandTest {
         assertThat(refused.err()).contains("--schema: Invalid schema name 'x; drop table users'");
         assertThat(refused.out()).isEmpty();
     }
+
+    @Test
+    void the_queues_may_have_another_schema() {
+        assertThat(Operator.withoutEnvironment()
+                        .run("schema", "--broker", "--schema", "shared")
+                        .out())
+                .contains("create table shared.message");
+    }
 }
