@@ -21,11 +21,11 @@ final class DestinationMeters {
     private final Map<String, Timer> answers = new ConcurrentHashMap<>();
 
     /** @param destination exchange and routing key */
-    DestinationMeters(MeterRegistry registry, String destination) {
+    DestinationMeters(MeterRegistry registry, String system, String destination) {
         this.registry = registry;
         this.tags = Tags.of(
                 MetricNames.SYSTEM,
-                MetricNames.RABBITMQ,
+                system,
                 MetricNames.DESTINATION,
                 destination,
                 MetricNames.OPERATION_NAME,

@@ -60,10 +60,10 @@ final class QueueMeters {
     private final Map<String, Counter> deadLetters = new ConcurrentHashMap<>();
     private final Map<String, Timer> attempts = new ConcurrentHashMap<>();
 
-    QueueMeters(MeterRegistry registry, String queue) {
+    QueueMeters(MeterRegistry registry, String system, String queue) {
         this.registry = registry;
         // All meters here have the same operation, because PromQL divides only series whose labels are equal.
-        this.tags = Tags.of(MetricNames.SYSTEM, MetricNames.RABBITMQ, MetricNames.DESTINATION, queue)
+        this.tags = Tags.of(MetricNames.SYSTEM, system, MetricNames.DESTINATION, queue)
                 .and(MetricNames.OPERATION_NAME, "process");
         this.consumed = counter(MetricNames.CONSUMED_MESSAGES, "Messages that the broker delivered");
         this.duplicates = counter(MetricNames.DUPLICATES, "Duplicates of messages that had taken effect");

@@ -29,6 +29,7 @@ public final class TidingsMetrics implements TidingsListener {
     private final SampledGauges gauges;
     private final Map<String, Map<String, DestinationMeters>> destinations = new ConcurrentHashMap<>();
     private final Map<String, QueueMeters> queues = new ConcurrentHashMap<>();
+    private volatile String system = MetricNames.RABBITMQ;
 
     private TidingsMetrics(MeterRegistry registry) {
         this.registry = registry;
@@ -37,6 +38,11 @@ public final class TidingsMetrics implements TidingsListener {
 
     public static TidingsMetrics of(MeterRegistry registry) {
         return new TidingsMetrics(registry);
+    }
+
+    @Override
+    public void brokerChosen(String system) {
+        this.system = system;
     }
 
     @Override
@@ -61,7 +67,11 @@ public final class TidingsMetrics implements TidingsListener {
                 .computeIfAbsent(
                         hasTooMany ? "#" : key,
                         name -> new DestinationMeters(
-                                registry, exchange.isEmpty() ? "amq.default" : exchange + ":" + name));
+                                registry, system, exchange.isEmpty() ? defaultExchange() : exchange + ":" + name));
+    }
+
+    private String defaultExchange() {
+        return system.equals(MetricNames.RABBITMQ) ? "amq.default" : "(default)";
     }
 
     @Override
@@ -87,6 +97,6 @@ public final class TidingsMetrics implements TidingsListener {
 
     private QueueMeters queue(String name) {
         var known = queues.get(name);
-        return known == null ? queues.computeIfAbsent(name, queue -> new QueueMeters(registry, queue)) : known;
+        return known == null ? queues.computeIfAbsent(name, queue -> new QueueMeters(registry, system, queue)) : known;
     }
 }

@@ -58,8 +58,10 @@ public final class TidingsTracing implements MessageTracing {
     private static final String BATCH_SIZE = "messaging.batch.message_count";
     private static final String ATTEMPT = "tidings.attempt";
     private static final String ERROR_TYPE = "error.type";
+    private static final String RABBITMQ = "rabbitmq";
 
     private final Tracer tracer;
+    private volatile String system = RABBITMQ;
 
     private TidingsTracing(Tracer tracer) {
         this.tracer = tracer;
@@ -67,6 +69,11 @@ public final class TidingsTracing implements MessageTracing {
 
     public static TidingsTracing of(OpenTelemetry openTelemetry) {
         return new TidingsTracing(openTelemetry.getTracer("dev.tidings"));
+    }
+
+    @Override
+    public void brokerChosen(String system) {
+        this.system = system;
     }
 
     private Span begin(SpanBuilder builder, String operation) {
@@ -81,7 +88,7 @@ public final class TidingsTracing implements MessageTracing {
     private Span begin(SpanBuilder builder, String operation, String type) {
         var span = builder.startSpan();
         if (span.isRecording())
-            span.setAttribute(SYSTEM, "rabbitmq")
+            span.setAttribute(SYSTEM, system)
                     .setAttribute(OPERATION_NAME, operation)
                     .setAttribute(OPERATION_TYPE, type);
         return span;
@@ -147,7 +154,8 @@ public final class TidingsTracing implements MessageTracing {
                 "send");
         span.setAttribute(DESTINATION, destination);
         identify(span, message.properties().messageId(), message.properties().correlationId());
-        if (!message.routingKey().isEmpty()) span.setAttribute(ROUTING_KEY, message.routingKey());
+        if (system.equals(RABBITMQ) && !message.routingKey().isEmpty())
+            span.setAttribute(ROUTING_KEY, message.routingKey());
         if (isTemporary) span.setAttribute(TEMPORARY, true);
         if (!(outcome instanceof PublishOutcome.Confirmed || outcome instanceof PublishOutcome.Unroutable))
             span.setAttribute(ERROR_TYPE, outcome.getClass().getSimpleName());

@@ -14,6 +14,7 @@ import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
@@ -197,5 +198,22 @@ class TidingsTracingTest {
         var dead = span("dead letter tower.queue");
         assertThat(dead.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
         assertThat(dead.getTraceId()).isEqualTo(span("create bell.rung").getTraceId());
+    }
+
+    @Test
+    void the_broker_names_the_system() {
+        builder.broker(new ForwardingBroker(InMemoryBroker.create().connect()) {
+            @Override
+            public String system() {
+                return "postgresql";
+            }
+        });
+        start(Subscription.of("tower.queue").on(BellRung.class, (message, tx) -> {}));
+
+        tidings.publisher().publish(new BellRung("north"));
+
+        assertThat(span("send bell.events:bell.rung").getAttributes().toString())
+                .contains("postgresql")
+                .doesNotContain("rabbitmq");
     }
 }

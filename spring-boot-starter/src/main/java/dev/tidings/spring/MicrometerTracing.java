@@ -17,9 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class MicrometerTracing implements MessageTracing {
 
     private final Tracer tracer;
+    private volatile String system = "rabbitmq";
 
     MicrometerTracing(Tracer tracer) {
         this.tracer = tracer;
+    }
+
+    @Override
+    public void brokerChosen(String system) {
+        this.system = system;
     }
 
     @Override
@@ -61,7 +67,7 @@ final class MicrometerTracing implements MessageTracing {
         var builder = tracer.spanBuilder()
                 .name("process " + handled.queue())
                 .kind(Span.Kind.CONSUMER)
-                .tag("messaging.system", "rabbitmq")
+                .tag("messaging.system", system)
                 .tag("messaging.operation.name", "process")
                 .tag("messaging.operation.type", "process")
                 .tag("messaging.destination.name", handled.queue());

@@ -99,6 +99,7 @@ public final class Assembly {
         // Parts draw random numbers as they are made. Another order changes the run of each seed in a simulation.
         var history = newHistory();
         var listeners = newListeners(history);
+        listeners.brokerChosen(ports.broker().system());
         this.broker = ObservedBroker.of(ports.broker(), listeners, environment);
         var types = application.allTypes();
         application.requireTypesFit(ports.format(), types);

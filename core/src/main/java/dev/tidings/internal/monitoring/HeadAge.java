@@ -41,6 +41,14 @@ final class HeadAge {
         return depth.waiting() == 0 ? atZero(now, depth.consumers()) : waiting(now, depth);
     }
 
+    /** @param told the age of the first waiting message; null if the broker does not report it */
+    Age at(Instant now, List<HeldMessage> held, @Nullable QueueDepth depth, @Nullable Duration told) {
+        var own = at(now, held, depth);
+        if (told == null) return own;
+        boolean holdsOlder = !held.isEmpty() && own.age() != null && own.age().compareTo(told) > 0;
+        return holdsOlder ? own : new Age(told, Certainty.EXACT);
+    }
+
     private Age ofHeld(Instant now, List<HeldMessage> held) {
         Instant told = null;
         Instant guessed = null;

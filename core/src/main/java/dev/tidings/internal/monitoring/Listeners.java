@@ -40,6 +40,11 @@ public final class Listeners implements TidingsListener {
     }
 
     @Override
+    public void brokerChosen(String system) {
+        tell(listener -> listener.brokerChosen(system));
+    }
+
+    @Override
     public void published(OutgoingMessage message, PublishOutcome outcome, Duration took) {
         tell(listener -> listener.published(message, outcome, took));
     }

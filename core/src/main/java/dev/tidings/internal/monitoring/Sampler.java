@@ -91,6 +91,12 @@ public final class Sampler {
         var consumers = sources.consumers().get();
         var depths = sources.broker()
                 .depths(consumers.stream().map(ConsumerState::queue).toList());
+        var filled = depths.entrySet().stream()
+                .filter(each -> each.getValue().waiting() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        var ages =
+                filled.isEmpty() ? Map.<String, Duration>of() : sources.broker().ages(filled);
         var now = environment.now();
         var stuck = sources.watch().stuck();
         return consumers.stream()
@@ -104,7 +110,7 @@ public final class Sampler {
                             stuck.getOrDefault(consumer.queue(), 0),
                             consumer.circuitBreaker(),
                             depth == null ? null : depth.waiting(),
-                            head.at(now, consumer.held(), depth),
+                            head.at(now, consumer.held(), depth, ages.get(consumer.queue())),
                             consumer.ageBudget());
                 })
                 .toList();

@@ -34,7 +34,7 @@ public interface QueueSample {
     Duration ageBudget();
 
     /**
-     * An age and its certainty. A broker does not tell the age of the first message in a queue.
+     * An age and its certainty. Not every broker tells the age of the first message in a queue.
      *
      * @param age null if unknown; zero if nothing waits
      */
@@ -49,7 +49,7 @@ public interface QueueSample {
 
     /** The certainty of an age. */
     enum Certainty {
-        /** This instance has the message, and knows its publisher's time. */
+        /** This instance has the message, and knows its publisher's time. Or the broker reports the age. */
         EXACT,
         /**
          * The age counts from an earlier sample, because nobody consumes the queue or the message has no time. It may

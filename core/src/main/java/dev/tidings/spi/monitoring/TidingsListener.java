@@ -15,6 +15,13 @@ import java.time.Duration;
 public interface TidingsListener {
 
     /**
+     * Called once when the instance is built, before all other methods.
+     *
+     * @param system the broker's {@code messaging.system}, such as {@code rabbitmq} or {@code postgresql}
+     */
+    default void brokerChosen(String system) {}
+
+    /**
      * Called when the outcome of a publish is known.
      *
      * @param took from the call to the outcome

@@ -99,4 +99,14 @@ class HeadAgeTest {
 
         assertThat(head.at(BEGIN.plusSeconds(10), List.of(), null)).isEqualTo(Age.UNKNOWN);
     }
+
+    @Test
+    void the_brokers_age_counts_unless_this_instance_holds_an_older_message() {
+        var now = BEGIN.plusSeconds(90);
+        var depth = new QueueDepth(5, 2);
+        var held = List.of(new HeldMessage(BEGIN, null, null));
+
+        assertThat(head.at(now, List.of(), depth, Duration.ofSeconds(70))).isEqualTo(age(70, Certainty.EXACT));
+        assertThat(head.at(now, held, depth, Duration.ofSeconds(70))).isEqualTo(age(90, Certainty.EXACT));
+    }
 }
