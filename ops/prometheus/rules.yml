@@ -137,6 +137,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: an open transaction holds events back from all projections"
           action: "Run ./tidings doctor. It names the process of the transaction."
+      - alert: TidingsSnapshotOld
+        expr: max by (job) (tidings_trouble{code="snapshot-old"})
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: an old snapshot lets the tables of the queues grow"
+          action: "Run ./tidings doctor. It names the session, the replication slot or the prepared transaction."
       - alert: TidingsHandlersStuck
         expr: max by (job, instance, messaging_destination_name) (tidings_trouble{code="handlers-stuck"})
         for: 1m

@@ -3,6 +3,7 @@
 @import dev.tidings.console.web.Formats
 @import dev.tidings.console.web.Tone
 @import dev.tidings.console.web.View
+@import dev.tidings.operations.flow.Waiting
 @param View view
 @param FlowPage model
 !{var sample = model.sample(); var focus = model.focus();}
@@ -26,13 +27,26 @@
       @template.flow.map(map = map)
       <p class="card-hint">Choose a queue to pause or resume it, or a service to see only its part.@if(map.folded() > 0) The map folds ${Formats.plural(map.folded(), "queue")} that stand out less.@endif</p>
     </section>
-    @template.ui.card(id = "queues", title = "Queues", hint = "Worst first. Only a late queue tells the age of its messages.", content = @`
+    @template.ui.card(id = "queues", title = "Queues", hint = "Worst first. If the broker reports no ages, only a late queue has one.", content = @`
       @template.ui.table(label = "Queues", head = @`<th>Queue</th><th>State</th><th class="number">Waiting</th><th class="number">Consumers</th><th class="number">Retries</th><th class="number">Dead letters</th>`, content = @`
         @for(var queue : model.rows())@template.flow.row(view = view, queue = queue)@endfor
       `)
       @if(model.rows().size() < model.queues().size())
         @template.ui.pager(text = model.rows().size() + " of " + Formats.number(model.queues().size()) + " queues. Choose a service, or ask api/v1/flow for all.")
       @endif
+    `)
+  @endif
+  @if(focus == null && !sample.flow().otherQueues().isEmpty())
+    @template.ui.card(id = "other-queues", title = "Other queues", hint = "None of these services subscribes to them.", content = @`
+      @template.ui.table(label = "Other queues", head = @`<th>Queue</th><th class="number">Waiting</th><th class="number">Consumers</th>`, content = @`
+        @for(var other : sample.flow().otherQueues().entrySet())
+          <tr>
+            <th scope="row">${other.getKey()}</th>
+            @template.sample.waiting(waiting = new Waiting(other.getValue().ready(), false, other.getValue().age()))
+            <td class="number">${other.getValue().consumers()}</td>
+          </tr>
+        @endfor
+      `)
     `)
   @endif
   @if(!model.publishers().isEmpty())

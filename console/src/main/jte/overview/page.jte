@@ -46,7 +46,9 @@
       @if(!unrecorded.isEmpty())
         <li><strong>Circuit breakers and stuck handlers of ${String.join(", ", unrecorded)}.</strong> No instance of this release has started there. <code>tidings doctor --health URL</code> asks an instance.</li>
       @endif
-      <li>The arguments and policies of queues. <code>tidings doctor --management URL</code> checks them.</li>
+      @if(sample.hasPolicies())
+        <li>The arguments and policies of queues. <code>tidings doctor --management URL</code> checks them.</li>
+      @endif
       <li>An instance that has lost its database. Only its health endpoint tells of that.</li>
     </ul>
   </details>

@@ -5,6 +5,7 @@ import dev.tidings.BrokerRefusalException;
 import dev.tidings.BrokerStatus;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
+import dev.tidings.Trouble;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -126,6 +127,14 @@ public interface Broker extends AutoCloseable {
      */
     default Map<String, Duration> ages(Collection<String> queues) {
         return Map.of();
+    }
+
+    /**
+     * Returns the troubles of the broker itself, with the codes of the catalogue. It may ask the server, and returns none
+     * if that does not answer. Tidings calls it at most every ten seconds.
+     */
+    default List<Trouble> troubles() {
+        return List.of();
     }
 
     /** Returns the current state, for publishing and consuming together. */

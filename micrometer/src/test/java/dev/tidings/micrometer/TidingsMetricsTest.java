@@ -11,11 +11,16 @@ import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.spi.QueueDepth;
+import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -145,5 +150,44 @@ class TidingsMetricsTest {
 
     private void ring(int bell) {
         tidings.publisher().publish(new BellRung("bell-" + bell));
+    }
+
+    @Test
+    void the_broker_names_the_system() {
+        builder.broker(new ForwardingBroker(InMemoryBroker.create().connect()) {
+            @Override
+            public String system() {
+                return "postgresql";
+            }
+        });
+        start((message, tx) -> {});
+
+        tidings.publisher().publish(new BellRung("north"));
+
+        await().until(() -> count(MetricNames.SENT_MESSAGES, MetricNames.SYSTEM, "postgresql") == 1);
+        await().until(() -> count(MetricNames.CONSUMED_MESSAGES, MetricNames.SYSTEM, "postgresql") == 1);
+    }
+
+    @Test
+    void an_age_from_the_broker_is_exact_and_makes_the_queue_late() {
+        builder.broker(new ForwardingBroker(InMemoryBroker.create().connect()) {
+            @Override
+            public Map<String, QueueDepth> depths(Collection<String> queues) {
+                return Map.of(QUEUE, new QueueDepth(3, 2));
+            }
+
+            @Override
+            public Map<String, Duration> ages(Collection<String> queues) {
+                return Map.of(QUEUE, Duration.ofSeconds(90));
+            }
+        });
+
+        start((message, tx) -> {});
+
+        await().untilAsserted(() -> assertThat(registry.find(MetricNames.OLDEST_AGE)
+                        .tag(MetricNames.CERTAINTY, "exact")
+                        .gauges())
+                .anyMatch(gauge -> gauge.value() == 90));
+        assertThat(tidings.troubles()).anyMatch(trouble -> trouble.code().equals("queue-late"));
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
+import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
@@ -115,6 +116,17 @@ final class BrokerClient implements Broker {
                 found.accept(requireNonNull(names.get(depth.queue())), depth);
         } catch (SQLException e) {
             log.debug("cannot read the depths of queues: {}", e.toString());
+        }
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        if (state.connected() == null) return List.of();
+        try {
+            return database.call(statements::oldSnapshot);
+        } catch (SQLException e) {
+            log.debug("cannot look for an old snapshot: {}", e.toString());
+            return List.of();
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.tidings.postgres;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.Trouble;
 import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
@@ -221,6 +223,14 @@ record BrokerStatements(Schema schema) {
                         new QueueDepth(row.getLong(2), row.getInt(3)),
                         row.getObject(4) == null ? null : Duration.ofMillis(Math.max(0, row.getLong(4)))),
                 texts(queues, name -> name));
+    }
+
+    List<Trouble> oldSnapshot(Connection connection) throws SQLException {
+        return query(
+                connection,
+                "select holder, transactions from {schema}.old_snapshot()",
+                row -> TroubleKind.SNAPSHOT_OLD.at(
+                        "", 1, row.getString(1) + " is " + row.getLong(2) + " transactions old"));
     }
 
     private boolean run(Connection connection, String call, @Nullable Object... arguments) throws SQLException {

@@ -4,6 +4,7 @@ import dev.tidings.console.Console;
 import dev.tidings.operations.access.BrokerAccess;
 import dev.tidings.operations.services.Services;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -29,23 +30,25 @@ final class ConsoleLifecycle implements SmartLifecycle {
         var schema = properties.store().schema();
         var name = context.getEnvironment().getProperty("spring.application.name", schema);
         var broker = brokerOf(properties, context);
-        return new ConsoleLifecycle(() -> {
-            var builder = Services.builder().database(name, pool, schema);
-            return (broker == null ? builder : builder.broker(broker)).build();
-        });
+        return new ConsoleLifecycle(() ->
+                broker.apply(Services.builder().database(name, pool, schema)).build());
     }
 
-    /** Returns null if the application has a broker of its own, because the properties may then name another one. */
-    private static @Nullable BrokerAccess brokerOf(
+    /** Adds no broker if the application has its own, because the properties may then name another one. */
+    private static UnaryOperator<Services.Builder> brokerOf(
             TidingsProperties properties, ConfigurableApplicationContext context) {
         var beans = context.getBeanFactory();
-        boolean isOfStarter = beans.containsBeanDefinition(BROKER)
-                && RabbitBrokerConfiguration.class
-                        .getName()
-                        .equals(beans.getBeanDefinition(BROKER).getFactoryBeanName());
-        if (!isOfStarter) return null;
+        var factory = beans.containsBeanDefinition(BROKER)
+                ? beans.getBeanDefinition(BROKER).getFactoryBeanName()
+                : null;
+        if (PostgresBrokerConfiguration.class.getName().equals(factory))
+            return builder -> builder.queues(
+                    context.getBean(QueueDatabase.class).pool(),
+                    properties.broker().postgres().schema());
+        if (!RabbitBrokerConfiguration.class.getName().equals(factory)) return Services.Builder::withoutBroker;
         var login = BrokerLogin.of(properties.broker(), context);
-        return BrokerAccess.of(login.address(), login.credentials(), login.sslContexts());
+        var access = BrokerAccess.of(login.address(), login.credentials(), login.sslContexts());
+        return builder -> builder.broker(access);
     }
 
     /** Returns null before the start and after the stop. */

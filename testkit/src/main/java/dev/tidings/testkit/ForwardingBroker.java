@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
+import dev.tidings.Trouble;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
@@ -96,6 +97,11 @@ public abstract class ForwardingBroker implements Broker {
     @Override
     public Map<String, Duration> ages(Collection<String> queues) {
         return broker.ages(queues);
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        return broker.troubles();
     }
 
     @Override

@@ -41,6 +41,9 @@ import picocli.CommandLine.Spec;
             "  TIDINGS_BROKER_URI      amqp://user:password@host:5672/vhost, for the depths of queues",
             "  TIDINGS_CONSOLE_TOKEN   lets scripts call the API with Authorization: Bearer TOKEN",
             "",
+            "Queues in PostgreSQL need no TIDINGS_BROKER_URI. If they have a separate database, set",
+            "TIDINGS_BROKER_POSTGRES_URL, with ..._USERNAME and ..._PASSWORD.",
+            "",
             "More: docs/operations/console.md"
         })
 public final class ConsoleCommand implements Callable<Integer> {
@@ -161,7 +164,11 @@ public final class ConsoleCommand implements Callable<Integer> {
         var services = Services.builder();
         for (var url : urls) addDatabase(services, url);
         var broker = variable(EnvironmentVariables.BROKER_URI);
+        var shared = new EnvironmentVariables(environment).ofQueues();
+        if (broker != null && shared != null)
+            throw wrong("Set only one of TIDINGS_BROKER_URI and TIDINGS_BROKER_POSTGRES_URL.");
         if (broker != null) services.broker(broker);
+        if (shared != null) services.queues(shared);
         return services.build();
     }
 

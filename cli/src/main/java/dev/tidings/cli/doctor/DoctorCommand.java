@@ -8,6 +8,7 @@ import dev.tidings.operations.access.HttpEndpoint;
 import dev.tidings.operations.doctor.Diagnosis;
 import dev.tidings.operations.doctor.Doctor;
 import dev.tidings.operations.doctor.JsonReport;
+import dev.tidings.operations.doctor.Part;
 import dev.tidings.operations.doctor.WatchedQueue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,6 +40,9 @@ import picocli.CommandLine.Spec;
             "  TIDINGS_DATABASE_URL   jdbc:postgresql://host:5432/database,",
             "                         with TIDINGS_DATABASE_USER and TIDINGS_DATABASE_PASSWORD",
             "  NO_COLOR               disables colours",
+            "",
+            "Queues in PostgreSQL need no TIDINGS_BROKER_URI. If they have a separate database, set",
+            "TIDINGS_BROKER_POSTGRES_URL, with ..._USERNAME and ..._PASSWORD.",
             "",
             "Each finding is explained in docs/reference/troubles.md."
         })
@@ -106,6 +110,8 @@ public final class DoctorCommand implements Callable<Integer> {
     public Integer call() {
         requireSense();
         var diagnosis = diagnose();
+        if (!queues.isEmpty() && diagnosis.isComplete() && diagnosis.broker() instanceof Part.NotLookedAt)
+            throw wrong("--queue needs a broker. Set TIDINGS_BROKER_URI, or name a database with queues.");
         var out = spec.commandLine().getOut();
         out.println(json ? new JsonReport(diagnosis).text() : new TableReport(diagnosis, Ansi.AUTO.enabled()).text());
         out.flush();
@@ -134,10 +140,13 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private void requireSense() {
-        if (environment.brokerUri() == null && environment.databaseUrl() == null && services.isEmpty())
+        if (environment.brokerUri() == null
+                && environment.ofQueues() == null
+                && environment.databaseUrl() == null
+                && services.isEmpty())
             throw wrong("There is nothing to check: set TIDINGS_BROKER_URI, TIDINGS_DATABASE_URL or both.");
-        if (environment.brokerUri() == null && !queues.isEmpty())
-            throw wrong("--queue needs a broker. Set TIDINGS_BROKER_URI.");
+        if (environment.brokerUri() != null && environment.ofQueues() != null)
+            throw wrong("Set only one of TIDINGS_BROKER_URI and TIDINGS_BROKER_POSTGRES_URL.");
         if (environment.brokerUri() == null && management != null)
             throw wrong("--management needs the broker's user. Set TIDINGS_BROKER_URI.");
         if (environment.databaseUrl() == null && !schemas.isEmpty())

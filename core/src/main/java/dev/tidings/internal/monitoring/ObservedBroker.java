@@ -2,6 +2,7 @@ package dev.tidings.internal.monitoring;
 
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
+import dev.tidings.Trouble;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
@@ -138,5 +139,10 @@ public final class ObservedBroker implements Broker {
     @Override
     public Map<String, Duration> ages(Collection<String> queues) {
         return broker.ages(queues);
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        return broker.troubles();
     }
 }

@@ -67,7 +67,13 @@ public final class Lookout {
             }
         // The status of the connection tells of a broker that does not answer.
         if (ofQueues.await(deadline) instanceof Reading.Told(var troubles)) all.addAll(troubles);
-        all.addAll(own());
+        for (var own : own()) {
+            // A message that this instance holds came before those that still wait in the queue.
+            if (TroubleKind.QUEUE_LATE.is(own))
+                all.removeIf(
+                        told -> TroubleKind.QUEUE_LATE.is(told) && told.name().equals(own.name()));
+            all.add(own);
+        }
         return all.stream()
                 .filter(trouble -> !isExplained(trouble, all))
                 .map(Lookout::withoutCredentials)

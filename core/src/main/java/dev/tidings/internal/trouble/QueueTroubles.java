@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The troubles that the depths of an instance's queues show. Thread-safe. */
+/** The troubles of the broker, and those that the depths and ages of an instance's queues show. Thread-safe. */
 final class QueueTroubles {
 
     private static final String DEAD_LETTERS = ".dlq";
@@ -35,6 +35,12 @@ final class QueueTroubles {
     }
 
     List<Trouble> find() {
+        var troubles = new ArrayList<>(ofQueues());
+        troubles.addAll(broker.troubles());
+        return troubles;
+    }
+
+    private List<Trouble> ofQueues() {
         if (queues.isEmpty()) return List.of();
         long now = environment.nanoTime();
         missingSince.values().removeIf(since -> now - since > MISSING_FOR.toNanos());
@@ -44,15 +50,21 @@ final class QueueTroubles {
         // A lost connection ends the questions, and says nothing about the rest.
         boolean isConnected = broker.status() instanceof BrokerStatus.Connected;
         var troubles = new ArrayList<Trouble>();
+        var busy = new ArrayList<String>();
         for (var queue : queues) {
             var depth = depths.get(queue);
             var dead = depths.get(queue + DEAD_LETTERS);
             if (depth != null && depth.consumers() == 0)
                 troubles.add(TroubleKind.QUEUE_UNCONSUMED.at(queue, 1, "waiting messages: " + depth.waiting()));
+            if (depth != null && depth.consumers() > 0 && depth.waiting() > 0) busy.add(queue);
             if (dead != null && dead.waiting() > 0)
                 troubles.add(TroubleKind.BROKER_DEAD_LETTERS.at(queue, dead.waiting(), ""));
             if (dead == null && depth != null && isConnected) missingSince.putIfAbsent(queue, now);
         }
+        if (!busy.isEmpty())
+            broker.ages(busy).forEach((queue, age) -> {
+                if (age.compareTo(TroubleKind.LATE_AFTER) > 0) troubles.add(TroubleKind.QUEUE_LATE.late(queue, 1, age));
+            });
         return troubles;
     }
 }

@@ -65,6 +65,11 @@ public enum TroubleKind {
     BROKER_DEAD_LETTERS(
             WARNING, BROKER, "Dead letters wait on the broker", faces("brokerDeadLetters", "DeadLetters", Page.QUEUE)),
 
+    SNAPSHOT_OLD(
+            WARNING,
+            BROKER,
+            "An old snapshot lets the queues' tables grow",
+            faces("oldSnapshot", "SnapshotOld", Page.FLOW)),
     QUEUE_LATE(WARNING, INSTANCE, "Messages wait in a queue", faces("slowQueues", "MessagesLate", Page.QUEUE)),
     OVER_AGE_BUDGET(
             ERROR, INSTANCE, "Messages are over their age budget", faces("lateMessages", "OverAgeBudget", Page.QUEUE)),
@@ -110,7 +115,7 @@ public enum TroubleKind {
     public enum Source {
         /** The function {@code troubles} finds it in the tables. */
         STORE,
-        /** The depth of a queue shows it. */
+        /** The broker reports it, or the depth of a queue shows it. */
         BROKER,
         /** Only the instance knows it, and notes it in the store for the doctor and the console. */
         INSTANCE

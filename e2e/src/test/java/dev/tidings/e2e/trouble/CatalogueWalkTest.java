@@ -49,7 +49,7 @@ class CatalogueWalkTest {
     }
 
     private TroubleKind walk(TroubleKind kind, Case chosen, Servers servers) throws Exception {
-        try (var ward = new Ward(nameOf(kind), servers);
+        try (var ward = new Ward(nameOf(kind), servers, kind == TroubleKind.SNAPSHOT_OLD);
                 var faces = new Faces(ward)) {
             var remedy = chosen.cause(ward);
 

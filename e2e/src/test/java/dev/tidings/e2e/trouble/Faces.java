@@ -39,10 +39,9 @@ final class Faces implements AutoCloseable {
 
     Faces(Ward ward) throws UnreachableException {
         this.ward = ward;
-        this.console = Console.start(Services.builder()
-                .database("walk", ward.servers().forPeople(), ward.name())
-                .broker(ward.brokerUri())
-                .build());
+        var services = Services.builder().database("walk", ward.servers().forPeople(), ward.name());
+        if (!ward.hasQueuesInDatabase()) services.broker(ward.brokerUri());
+        this.console = Console.start(services.build());
     }
 
     /** Asks rarely, because all cases run at once. */
@@ -76,11 +75,13 @@ final class Faces implements AutoCloseable {
 
     private void awaitInConsole(Finding finding) {
         var address = String.valueOf(finding.page());
+        // The tables of the queues belong to no service.
+        var service = finding.kind() == TroubleKind.SNAPSHOT_OLD ? "" : "[data-service=" + ward.name() + "]";
         patiently()
                 .alias("console")
-                .untilAsserted(() -> assertThat(page("").select("li.finding[data-code=" + finding.code()
-                                        + "][data-service=" + ward.name() + "] a")
-                                .eachAttr("href"))
+                .untilAsserted(() -> assertThat(
+                                page("").select("li.finding[data-code=" + finding.code() + "]" + service + " a")
+                                        .eachAttr("href"))
                         .contains(address));
         assertThat(page(address).select("main h1")).as(address).isNotEmpty();
     }
@@ -100,7 +101,7 @@ final class Faces implements AutoCloseable {
     private List<Finding> doctor(List<HttpEndpoint> health) {
         var database = ward.servers().database();
         var environment = new EnvironmentVariables(Map.of(
-                "TIDINGS_BROKER_URI", ward.brokerUri(),
+                "TIDINGS_BROKER_URI", ward.hasQueuesInDatabase() ? "" : ward.brokerUri(),
                 "TIDINGS_DATABASE_URL", database.jdbcUrl(),
                 "TIDINGS_DATABASE_USER", database.user(),
                 "TIDINGS_DATABASE_PASSWORD", database.password()));

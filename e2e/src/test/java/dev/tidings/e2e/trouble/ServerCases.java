@@ -5,6 +5,7 @@ import static dev.tidings.internal.trouble.TroubleKind.BROKER_DISCONNECTED;
 import static dev.tidings.internal.trouble.TroubleKind.BROKER_REFUSES;
 import static dev.tidings.internal.trouble.TroubleKind.DATABASE_SILENT;
 import static dev.tidings.internal.trouble.TroubleKind.LANES_OWNERLESS;
+import static dev.tidings.internal.trouble.TroubleKind.SNAPSHOT_OLD;
 
 import dev.tidings.BrokerStatus;
 import dev.tidings.e2e.trouble.Case.Remedy;
@@ -23,11 +24,18 @@ final class ServerCases {
 
     static Map<TroubleKind, Case> all() {
         return Map.of(
-                BROKER_DISCONNECTED, ward -> cutOff(ward, Protocol.AMQP),
-                LANES_OWNERLESS, ward -> cutOff(ward, Protocol.AMQP),
-                DATABASE_SILENT, ward -> cutOff(ward, Protocol.POSTGRES),
-                BROKER_REFUSES, ServerCases::noRightToRead,
-                BROKER_BLOCKED, ServerCases::memoryAlarm);
+                BROKER_DISCONNECTED,
+                ward -> cutOff(ward, Protocol.AMQP),
+                LANES_OWNERLESS,
+                ward -> cutOff(ward, Protocol.AMQP),
+                DATABASE_SILENT,
+                ward -> cutOff(ward, Protocol.POSTGRES),
+                BROKER_REFUSES,
+                ServerCases::noRightToRead,
+                SNAPSHOT_OLD,
+                ServerCases::longReport,
+                BROKER_BLOCKED,
+                ServerCases::memoryAlarm);
     }
 
     /** Only this instance loses the server. */
@@ -67,5 +75,23 @@ final class ServerCases {
             return tidings.status() instanceof BrokerStatus.Blocked;
         });
         return () -> rabbit.ctl("set_vm_memory_high_watermark", "0.9");
+    }
+
+    private static Remedy longReport(Ward ward) throws Exception {
+        ward.start();
+        var report = ward.closeLater(ward.servers().forPeople().getConnection());
+        report.setAutoCommit(false);
+        try (var statement = report.createStatement()) {
+            statement.execute("set transaction isolation level repeatable read; select 1");
+        }
+        // Each block with a handler is a subtransaction, and takes a transaction id when it writes.
+        ward.service().update("""
+            do $$ begin
+                create temporary table burnt (n int) on commit drop;
+                for n in 1 .. 100001 loop
+                    begin insert into burnt values (n); exception when unique_violation then null; end;
+                end loop;
+            end $$""");
+        return report::rollback;
     }
 }

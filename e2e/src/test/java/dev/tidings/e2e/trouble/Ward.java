@@ -11,6 +11,7 @@ import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.micrometer.TidingsMetrics;
 import dev.tidings.operations.Service;
+import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spi.monitoring.Sample;
@@ -43,6 +44,7 @@ final class Ward implements AutoCloseable {
     private final List<String> earlierScrapes = new ArrayList<>();
     private int brokerPort;
     private int databasePort;
+    private final boolean hasQueuesInDatabase;
     private UnaryOperator<Tidings.Builder> settings = UnaryOperator.identity();
     private volatile @Nullable Instance instance;
     private String healthyScrape = "";
@@ -64,7 +66,8 @@ final class Ward implements AutoCloseable {
         }
     }
 
-    Ward(String name, Servers servers) {
+    Ward(String name, Servers servers, boolean hasQueuesInDatabase) {
+        this.hasQueuesInDatabase = hasQueuesInDatabase;
         this.name = name;
         this.servers = servers;
         this.service = new Service(name, servers.forPeople(), name);
@@ -98,6 +101,10 @@ final class Ward implements AutoCloseable {
     void connectTo(int brokerPort, int databasePort) {
         this.brokerPort = brokerPort;
         this.databasePort = databasePort;
+    }
+
+    boolean hasQueuesInDatabase() {
+        return hasQueuesInDatabase;
     }
 
     <T extends AutoCloseable> T closeLater(T resource) {
@@ -135,7 +142,13 @@ final class Ward implements AutoCloseable {
         var scraper = new Scraper();
         var builder = Tidings.builder()
                 .source("urn:test:" + name)
-                .broker(RabbitBroker.builder(URI.create(brokerUri(brokerPort))).build())
+                .broker(
+                        hasQueuesInDatabase
+                                ? PostgresBroker.builder(pool)
+                                        .schema(name + "_queues")
+                                        .build()
+                                : RabbitBroker.builder(URI.create(brokerUri(brokerPort)))
+                                        .build())
                 .format(CloudEventsJson.format())
                 .types(UserCreated.class)
                 .listener(TidingsMetrics.of(scraper.metrics))

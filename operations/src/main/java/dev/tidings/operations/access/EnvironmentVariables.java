@@ -1,5 +1,6 @@
 package dev.tidings.operations.access;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,17 @@ public record EnvironmentVariables(Map<String, String> variables) {
 
     public static final String BROKER_URI = "TIDINGS_BROKER_URI";
     public static final String DATABASE_URL = "TIDINGS_DATABASE_URL";
+
+    /** A separate database with the queues. Spring Boot reads the same three variables. */
+    public static final String QUEUES_URL = "TIDINGS_BROKER_POSTGRES_URL";
+
+    private static final Map<String, String> OF_QUEUES = Map.of(
+            DATABASE_URL,
+            QUEUES_URL,
+            "TIDINGS_DATABASE_USER",
+            "TIDINGS_BROKER_POSTGRES_USERNAME",
+            "TIDINGS_DATABASE_PASSWORD",
+            "TIDINGS_BROKER_POSTGRES_PASSWORD");
 
     /** Greedy up to the last @, because a password may contain an unescaped one. */
     private static final Pattern LOGIN = Pattern.compile("//\\S*@");
@@ -33,6 +45,21 @@ public record EnvironmentVariables(Map<String, String> variables) {
         return get("TIDINGS_DATABASE_PASSWORD");
     }
 
+    /** Returns variables whose database is the separate one of the queues; null if none is named. */
+    public @Nullable EnvironmentVariables ofQueues() {
+        if (get(QUEUES_URL) == null) return null;
+        var renamed = new HashMap<String, String>();
+        OF_QUEUES.forEach((name, ofQueues) -> renamed.put(name, variables.getOrDefault(ofQueues, "")));
+        return new EnvironmentVariables(renamed);
+    }
+
+    /** Returns a text about a database without secrets, and with the variables of the queues' database. */
+    public String aboutQueues(String text) {
+        var renamed = withoutSecrets(text);
+        for (var each : OF_QUEUES.entrySet()) renamed = renamed.replace(each.getKey(), each.getValue());
+        return renamed;
+    }
+
     private @Nullable String get(String name) {
         var value = variables.get(name);
         return value == null || value.isBlank() ? null : value;
@@ -43,7 +70,8 @@ public record EnvironmentVariables(Map<String, String> variables) {
         // The console reads further databases from names with a number.
         return variables.keySet().stream()
                 .anyMatch(name ->
-                        name.matches("TIDINGS_(BROKER_URI|DATABASE_(URL|USER|PASSWORD)(_\\d+)?)") && get(name) != null);
+                        name.matches("TIDINGS_(BROKER_URI|BROKER_POSTGRES_URL|DATABASE_(URL|USER|PASSWORD)(_\\d+)?)")
+                                && get(name) != null);
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.tidings.operations.access;
 
+import java.util.function.UnaryOperator;
+
 /** The broker, the database or an HTTP endpoint cannot be reached. Holds the reason and the remedy as plain text. */
 public final class UnreachableException extends Exception {
 
@@ -25,5 +27,10 @@ public final class UnreachableException extends Exception {
 
     public String remedy() {
         return remedy;
+    }
+
+    /** Returns the same failure in other words. */
+    public UnreachableException reworded(UnaryOperator<String> wording) {
+        return new UnreachableException(wording.apply(address), wording.apply(reason()), wording.apply(remedy));
     }
 }

@@ -49,8 +49,12 @@ final class DatabaseChecks {
     }
 
     Set<String> paused() {
+        return subjectsOf(TroubleKind.QUEUE_PAUSED);
+    }
+
+    private Set<String> subjectsOf(TroubleKind kind) {
         return examination.findings().stream()
-                .filter(each -> each.kind() == TroubleKind.QUEUE_PAUSED)
+                .filter(each -> each.kind() == kind)
                 .map(Finding::subject)
                 .collect(Collectors.toSet());
     }
@@ -60,9 +64,14 @@ final class DatabaseChecks {
         var names = new LinkedHashSet<>(given);
         names.addAll(consumed.keySet());
         var paused = paused();
+        var late = subjectsOf(TroubleKind.QUEUE_LATE);
         return names.stream()
                 .map(name -> new WatchedQueue(
-                        name, given.contains(name), consumed.getOrDefault(name, ""), paused.contains(name)))
+                        name,
+                        given.contains(name),
+                        consumed.getOrDefault(name, ""),
+                        paused.contains(name),
+                        late.contains(name)))
                 .toList();
     }
 }

@@ -1,6 +1,5 @@
 package dev.tidings.operations.doctor;
 
-import com.rabbitmq.client.Connection;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.BrokerAccess;
@@ -9,11 +8,12 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.HttpEndpoint;
 import dev.tidings.operations.access.ManagementPlugin;
 import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.doctor.PostgresInspection.Place;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** All checks: first on the database, because its inboxes name the queues, then on the broker. */
 public final class Doctor {
-
-    private static final int CLOSE_MILLIS = 2_000;
 
     private final EnvironmentVariables environment;
     private final Request request;
@@ -74,32 +72,32 @@ public final class Doctor {
         return new Checkup(examination.findings(), checks.queues(List.of()));
     }
 
-    /** Checks the broker and these queues. It only asks for the queues, and does not compare their arguments. */
-    public static List<Finding> examine(Connection broker, Collection<WatchedQueue> queues) {
-        var examination = new Examination();
-        examination.run(new BrokerVersion(broker));
-        lookAt(queues, new QueueProbe(broker, false), Set.of(), examination);
-        return examination.findings();
-    }
-
     /** Runs the checks. Call it only once. */
     public Diagnosis diagnose() {
         var at = clock.instant();
-        var database = database();
-        var broker = broker(environment.brokerUri());
+        if (environment.databaseUrl() == null)
+            return diagnose(at, new Part.NotLookedAt(EnvironmentVariables.DATABASE_URL + " is not set"), List.of());
+        try (var access = DatabaseAccess.of(environment)) {
+            var source = access.reachable();
+            lookAt(source);
+            return diagnose(at, new Part.Seen(access.address()), queuesIn(access.address(), source));
+        } catch (UnreachableException e) {
+            return diagnose(at, new Part.Unreachable(e), List.of());
+        }
+    }
+
+    private Diagnosis diagnose(Instant at, Part database, List<Place> found) {
+        var broker = broker(found);
         lookAtServices(database);
         return new Diagnosis(at, broker, database, examination.findings());
     }
 
-    private Part database() {
-        if (environment.databaseUrl() == null)
-            return new Part.NotLookedAt(EnvironmentVariables.DATABASE_URL + " is not set");
-        try (var access = DatabaseAccess.of(environment)) {
-            lookAt(access.reachable());
-            return new Part.Seen(access.address());
-        } catch (UnreachableException e) {
-            return new Part.Unreachable(e);
-        }
+    private List<Place> queuesIn(String address, DataSource source) {
+        if (environment.brokerUri() != null) return List.of();
+        var schemas = examination.ask("queues", () -> QueueSchema.namesIn(source), List.<String>of());
+        return schemas.isEmpty()
+                ? List.of()
+                : List.of(new Place(address, source, schemas, environment::withoutSecrets));
     }
 
     private void lookAt(DataSource database) {
@@ -125,22 +123,39 @@ public final class Doctor {
         for (var service : request.services()) examination.runInsteadOfNotes(new ServiceHealth(service));
     }
 
-    private Part broker(@Nullable String uri) {
-        if (uri == null) return new Part.NotLookedAt(EnvironmentVariables.BROKER_URI + " is not set");
+    /** @param found the queues in the services' database, which count only if the environment names no broker */
+    private Part broker(List<Place> found) {
+        var uri = environment.brokerUri();
+        var shared = environment.ofQueues();
         try {
-            var access = BrokerAccess.of(uri);
-            var connection = access.connect();
-            try {
-                var queues = databaseChecks.queues(request.queues());
-                examination.run(new BrokerVersion(connection));
-                lookAt(queues, new QueueProbe(connection, true), request.existingQueues(), examination);
-                lookAtManagement(access, queues);
-            } finally {
-                connection.abort(CLOSE_MILLIS);
-            }
-            return new Part.Seen(access.address());
+            if (uri != null) return rabbit(BrokerAccess.of(uri));
+            if (shared != null) return sharedDatabase(shared);
+            return inspect(new PostgresInspection(() -> found, request.schemas()));
         } catch (UnreachableException e) {
             return new Part.Unreachable(e);
+        }
+    }
+
+    private Part rabbit(BrokerAccess access) throws UnreachableException {
+        var seen = inspect(RabbitInspection.comparing(access, request.existingQueues()));
+        lookAtManagement(access, databaseChecks.queues(request.queues()));
+        return seen;
+    }
+
+    private Part sharedDatabase(EnvironmentVariables shared) throws UnreachableException {
+        try (var access = DatabaseAccess.of(shared)) {
+            var place = new Place(access.address(), access.reachable(), List.of(), shared::aboutQueues);
+            return inspect(new PostgresInspection(() -> List.of(place), request.schemas()));
+        } catch (UnreachableException e) {
+            throw e.reworded(shared::aboutQueues);
+        }
+    }
+
+    private Part inspect(BrokerInspection broker) throws UnreachableException {
+        try (broker) {
+            if (!broker.isKnown()) return new Part.NotLookedAt(EnvironmentVariables.BROKER_URI + " is not set");
+            examination.add(broker.read(databaseChecks.queues(request.queues())).findings());
+            return new Part.Seen(broker.address());
         }
     }
 
@@ -153,15 +168,5 @@ public final class Doctor {
         for (var queue : databaseChecks.paused()) known.putIfAbsent(queue, new WatchedQueue(queue, false));
         boolean wholeVhost = request.schemas().isEmpty() && request.queues().isEmpty();
         examination.run(new QueuePolicies(management, known.values(), wholeVhost));
-    }
-
-    private static void lookAt(
-            Collection<WatchedQueue> queues, QueueProbe probe, Set<String> existing, Examination examination) {
-        for (var queue : queues) {
-            var ofService = examination.of(queue.service());
-            ofService.run(new QueueTopology(probe, queue, existing));
-            if (!queue.isPaused()) ofService.run(new QueueConsumers(probe, queue));
-            ofService.run(new DeadLetters(probe, queue));
-        }
     }
 }

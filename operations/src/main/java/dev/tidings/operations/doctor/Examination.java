@@ -1,6 +1,5 @@
 package dev.tidings.operations.doctor;
 
-import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.TidingsException;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.BrokerReason;
@@ -47,6 +46,10 @@ final class Examination {
         findings.addAll(found);
     }
 
+    void add(List<Finding> found) {
+        findings.addAll(found);
+    }
+
     List<Finding> findings() {
         return List.copyOf(findings);
     }
@@ -86,7 +89,7 @@ final class Examination {
             return List.of(unable(check.about(), e));
         } catch (TidingsException e) {
             return List.of(unable(check.about(), e));
-        } catch (IOException | TimeoutException | ShutdownSignalException e) {
+        } catch (IOException | TimeoutException e) {
             return List.of(
                     unable(check.about(), BrokerReason.of(e), "Try again. If it fails again, see the broker's log."));
         } catch (RuntimeException e) { // an unexpected row must not hide the findings of other checks

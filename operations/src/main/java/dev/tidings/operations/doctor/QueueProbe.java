@@ -69,7 +69,16 @@ final class QueueProbe {
         AMQP.Queue.DeclareOk ask(Channel channel) throws IOException;
     }
 
+    /** The callers also run without the AMQP client, so they cannot catch its exceptions. */
     private Answer onChannel(Question question) throws IOException, TimeoutException {
+        try {
+            return onNewChannel(question);
+        } catch (ShutdownSignalException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private Answer onNewChannel(Question question) throws IOException, TimeoutException {
         var channel = connection.createChannel();
         if (channel == null) throw new IOException("the connection has no channel left");
         try {

@@ -2,7 +2,6 @@ package dev.tidings.operations.doctor;
 
 import com.rabbitmq.client.AMQP;
 import dev.tidings.operations.doctor.QueueProbe.Answer;
-import dev.tidings.operations.text.Tool;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,10 +50,7 @@ final class QueueTopology implements Check {
                         "queue-missing",
                         "queue " + name,
                         "does not exist, but the inbox knows it: " + text,
-                        start + "If no service uses the queue any more, delete its row from the table inbox_consumer,"
-                                + " because the inbox keeps entries for it. Then run: " + Tool.COMMAND
-                                + " contracts retire "
-                                + queue.name());
+                        start + queue.howToRetire());
     }
 
     private static Finding refused(String name, Answer.Refused refused) {

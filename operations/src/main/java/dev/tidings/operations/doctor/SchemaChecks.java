@@ -60,8 +60,8 @@ final class SchemaChecks {
                     BROKER_REFUSES,
                     BROKER_BLOCKED,
                     BROKER_DISCONNECTED -> List.of(instances);
-            // QueueConsumers and DeadLetters ask the broker, and ServiceHealth asks the service.
-            case QUEUE_UNCONSUMED, BROKER_DEAD_LETTERS, DATABASE_SILENT -> List.of();
+            // BrokerInspection asks the broker, and ServiceHealth asks the service.
+            case QUEUE_UNCONSUMED, BROKER_DEAD_LETTERS, SNAPSHOT_OLD, DATABASE_SILENT -> List.of();
         };
     }
 }

@@ -1,21 +1,29 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.operations.text.Tool;
+
 /**
  * A queue to check.
  *
  * @param isGiven whether the operator named it; otherwise a service did
  * @param service empty if no service knows it
+ * @param isNotedLate whether an instance has already reported that it is late
  */
-public record WatchedQueue(String name, boolean isGiven, String service, boolean isPaused) {
+public record WatchedQueue(String name, boolean isGiven, String service, boolean isPaused, boolean isNotedLate) {
 
     /** AMQP allows 255 bytes; {@code .dlq} takes four of them. */
     public static final int LONGEST = 251;
 
     WatchedQueue(String name, boolean isGiven) {
-        this(name, isGiven, "", false);
+        this(name, isGiven, "", false, false);
     }
 
     String deadLetters() {
         return name + ".dlq";
+    }
+
+    String howToRetire() {
+        return "If no service uses the queue any more, delete its row from the table inbox_consumer,"
+                + " because the inbox keeps entries for it. Then run: " + Tool.COMMAND + " contracts retire " + name;
     }
 }

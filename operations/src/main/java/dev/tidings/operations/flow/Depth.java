@@ -1,54 +1,16 @@
 package dev.tidings.operations.flow;
 
-import com.rabbitmq.client.AMQP;
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.ShutdownSignalException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The broker's answer about one queue.
  *
  * @param ready the messages that wait for a consumer, without those in delivery
+ * @param age of the first ready message; null if there is none, or if the broker does not report it
  */
-public record Depth(boolean exists, long ready, int consumers) {
+public record Depth(
+        boolean exists, long ready, int consumers, @Nullable Duration age) {
 
-    private static final int LONGEST_NAME = 255;
-
-    /** Asks for each queue, and changes nothing. It leaves out the queues that the broker's user may not ask for. */
-    public static Map<String, Depth> of(Collection<String> queues, Connection broker) throws IOException {
-        var depths = new HashMap<String, Depth>();
-        var channel = open(broker);
-        try {
-            for (var queue : queues) {
-                if (queue.isEmpty() || queue.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME) continue;
-                if (!channel.isOpen()) channel = open(broker); // each refusal closes it
-                ask(queue, channel, depths);
-            }
-        } finally {
-            channel.abort();
-        }
-        return Map.copyOf(depths);
-    }
-
-    private static void ask(String queue, Channel channel, Map<String, Depth> depths) throws IOException {
-        try {
-            var answer = channel.queueDeclarePassive(queue);
-            depths.put(queue, new Depth(true, answer.getMessageCount(), answer.getConsumerCount()));
-        } catch (IOException e) {
-            if (!(e.getCause() instanceof ShutdownSignalException signal
-                    && signal.getReason() instanceof AMQP.Channel.Close close)) throw e;
-            if (close.getReplyCode() == AMQP.NOT_FOUND) depths.put(queue, new Depth(false, 0, 0));
-        }
-    }
-
-    private static Channel open(Connection broker) throws IOException {
-        var channel = broker.createChannel();
-        if (channel == null) throw new IOException("the connection has no channel left");
-        return channel;
-    }
+    public static final Depth MISSING = new Depth(false, 0, 0, null);
 }

@@ -9,10 +9,13 @@ import dev.tidings.operations.flow.QueueFlow.Inflow;
 import dev.tidings.operations.flow.ServiceFlow.Publication;
 import dev.tidings.operations.flow.ServiceFlow.Queue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** All services and their queues, connected by the types that they publish and read. Immutable. */
 public final class Flow {
@@ -21,6 +24,7 @@ public final class Flow {
 
     private final List<ServiceFlow> services;
     private final Map<String, List<QueueFlow>> queues = new HashMap<>();
+    private final SortedMap<String, Depth> others = new TreeMap<>();
 
     private record Published(String service, Publication publication) {}
 
@@ -48,6 +52,9 @@ public final class Flow {
             }
             queues.put(service.name(), List.copyOf(own));
         }
+        others.putAll(depths);
+        others.values().removeIf(depth -> !depth.exists());
+        for (var service : services) for (var queue : service.queues()) others.remove(queue.name());
     }
 
     /** A saga or a type may have the name of a queue, so the subject alone does not decide. */
@@ -75,6 +82,11 @@ public final class Flow {
     /** Returns the queues by service and name. */
     public List<QueueFlow> queues() {
         return services.stream().flatMap(each -> queuesOf(each.name()).stream()).toList();
+    }
+
+    /** Returns the broker's queues that none of the services knows, by name. */
+    public SortedMap<String, Depth> otherQueues() {
+        return Collections.unmodifiableSortedMap(others);
     }
 
     public List<QueueFlow> queuesOf(String service) {

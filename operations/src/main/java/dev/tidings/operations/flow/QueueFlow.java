@@ -61,10 +61,10 @@ public record QueueFlow(
         return findings.isEmpty() ? Finding.Severity.NOTE : findings.getFirst().severity();
     }
 
-    /** Returns the messages on the broker. The broker does not tell their age, so it is often unknown. */
+    /** Returns the messages on the broker. Not every broker tells their age, so it may be unknown. */
     public Waiting waiting() {
         if (depth == null || !depth.exists()) return new Waiting(0, true, queue.lateBy());
-        return new Waiting(depth.ready(), false, queue.lateBy());
+        return new Waiting(depth.ready(), false, depth.age()).plus(new Waiting(0, false, queue.lateBy()));
     }
 
     /** Returns null if the number is unknown. */

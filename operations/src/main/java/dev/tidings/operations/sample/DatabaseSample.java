@@ -10,6 +10,7 @@ import dev.tidings.operations.services.Database;
 import dev.tidings.operations.services.Outage;
 import dev.tidings.operations.services.Services;
 import dev.tidings.operations.text.Tool;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,7 +50,8 @@ record DatabaseSample(List<String> names, List<ServiceFlow> services, Checkup ch
         var findings = new ArrayList<Finding>();
         for (var each : checkup.findings())
             findings.add(each.code().equals(Sample.CHECK_FAILED) ? masked(each, all) : each);
-        if (services.isEmpty() && outages.isEmpty())
+        boolean hasQueues = findQueues(all, database, outages);
+        if (services.isEmpty() && outages.isEmpty() && !hasQueues)
             findings.add(new Finding(
                     Finding.Severity.ERROR,
                     "tables-missing",
@@ -58,6 +60,15 @@ record DatabaseSample(List<String> names, List<ServiceFlow> services, Checkup ch
                     "Correct the address of the database, or create the tables: " + Tool.COMMAND
                             + " schema prints the SQL."));
         return new Checkup(findings, checkup.queues());
+    }
+
+    private static boolean findQueues(Services all, Database database, List<Outage> outages) {
+        try {
+            return all.findQueues(database);
+        } catch (SQLException e) {
+            if (outages.isEmpty()) outages.add(all.outage(about(database), e));
+            return false;
+        }
     }
 
     /** The driver's own words may repeat a password. */

@@ -16,6 +16,7 @@ import java.util.List;
  * @param findings the most urgent first, without notes and outages
  * @param outages the databases, the services and the broker that gave no answer
  * @param awaited the servers whose figures are missing or old, and whose answer is under way
+ * @param hasPolicies whether the broker's queues may have arguments and policies
  */
 public record Sample(
         Diagnosis diagnosis,
@@ -23,7 +24,8 @@ public record Sample(
         List<Outage> outages,
         List<String> awaited,
         Flow flow,
-        List<TypeUse> types) {
+        List<TypeUse> types,
+        boolean hasPolicies) {
 
     static final String CHECK_FAILED = "check-failed";
 
@@ -36,7 +38,7 @@ public record Sample(
         return awaited.isEmpty();
     }
 
-    /** Returns whether the console was given a broker. */
+    /** Returns whether the console was given a broker, or has found one. */
     public boolean hasBroker() {
         return !(diagnosis.broker() instanceof Part.NotLookedAt);
     }

@@ -2,6 +2,7 @@ package dev.tidings.operations.sample;
 
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.contract.TypeUse;
+import dev.tidings.operations.doctor.BrokerInspection;
 import dev.tidings.operations.doctor.Diagnosis;
 import dev.tidings.operations.doctor.Finding;
 import dev.tidings.operations.doctor.Part;
@@ -36,6 +37,7 @@ final class SampleParts {
     private Part broker = new Part.NotLookedAt(EnvironmentVariables.BROKER_URI + " is not set");
     private @Nullable Part downDatabase;
     private Instant at;
+    private boolean hasPolicies = true;
 
     SampleParts(Instant now) {
         this.at = now;
@@ -58,18 +60,20 @@ final class SampleParts {
         else down(database, new Outage(about, NOT_YET, TRY_AGAIN));
     }
 
-    void add(KeptBroker kept, Latest<KeptBroker.Answer> latest) {
-        var answer = usable(kept.about(), latest);
-        var outage = answer == null ? missing(kept.about(), latest) : answer.outage();
+    void add(BrokerInspection inspection, Latest<BrokerSample> latest) {
+        var about = BrokerSample.about(inspection);
+        hasPolicies = inspection.hasPolicies();
+        var answer = usable(about, latest);
+        var outage = answer == null ? missing(about, latest) : answer.outage();
         if (answer != null) {
             depths = answer.depths();
             findings.addAll(answer.findings());
             if (outage != null) outages.add(outage);
-            else if (!latest.state().isCurrent()) outage = new Outage(kept.about(), NOT_YET, TRY_AGAIN);
+            else if (!latest.state().isCurrent()) outage = new Outage(about, NOT_YET, TRY_AGAIN);
         }
         broker = outage == null
-                ? new Part.Seen(kept.address())
-                : new Part.Unreachable(kept.address(), outage.reason(), outage.remedy());
+                ? new Part.Seen(inspection.address())
+                : new Part.Unreachable(inspection.address(), outage.reason(), outage.remedy());
     }
 
     /** The old figures of a silent server are dropped, because they would look like those of a sound one. */
@@ -125,6 +129,7 @@ final class SampleParts {
                 List.copyOf(outages),
                 List.copyOf(awaited),
                 flow,
-                TypeUse.allOf(flow));
+                TypeUse.allOf(flow),
+                hasPolicies);
     }
 }

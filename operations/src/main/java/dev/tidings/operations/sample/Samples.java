@@ -1,5 +1,6 @@
 package dev.tidings.operations.sample;
 
+import dev.tidings.operations.doctor.BrokerInspection;
 import dev.tidings.operations.doctor.WatchedQueue;
 import dev.tidings.operations.sample.Reading.Latest;
 import dev.tidings.operations.sample.Reading.State;
@@ -23,11 +24,10 @@ public final class Samples implements AutoCloseable {
     private final Services services;
     private final InstantSource clock;
     private final SequencedMap<Database, Reading<DatabaseSample>> databases = new LinkedHashMap<>();
-    private final @Nullable OfBroker broker;
+    private final BrokerInspection broker;
+    private final Reading<BrokerSample> brokerReading;
     private volatile List<WatchedQueue> queues = List.of();
     private volatile @Nullable Joined joined;
-
-    private record OfBroker(KeptBroker connection, Reading<KeptBroker.Answer> reading) {}
 
     private record Joined(List<State> states, Sample sample) {}
 
@@ -37,11 +37,9 @@ public final class Samples implements AutoCloseable {
         for (var each : services.databases())
             databases.put(
                     each, new Reading<>(() -> DatabaseSample.read(services, each), DatabaseSample::isDown, clock));
-        this.broker = services.broker()
-                .map(KeptBroker::new)
-                .map(kept -> new OfBroker(
-                        kept, new Reading<>(() -> kept.read(queues), answer -> answer.outage() != null, clock)))
-                .orElse(null);
+        this.broker = services.inspectBroker();
+        this.brokerReading =
+                new Reading<>(() -> BrokerSample.read(broker, queues), answer -> answer.outage() != null, clock);
     }
 
     /** Returns the latest sample, and begins the next one if it is due. */
@@ -50,7 +48,7 @@ public final class Samples implements AutoCloseable {
         databases.values().forEach(Reading::want);
         var read = new LinkedHashMap<Database, Latest<DatabaseSample>>();
         databases.forEach((database, reading) -> read.put(database, latest(reading, patience, since)));
-        var ofBroker = broker == null ? null : latest(broker.reading(), read, patience, since);
+        var ofBroker = broker.isKnown() ? latest(brokerReading, read, patience, since) : null;
         var states = new ArrayList<State>();
         for (var each : read.values()) states.add(each.state());
         if (ofBroker != null) states.add(ofBroker.state());
@@ -58,7 +56,7 @@ public final class Samples implements AutoCloseable {
         if (last != null && last.states().equals(states)) return last.sample();
         var parts = new SampleParts(since);
         read.forEach(parts::add);
-        if (broker != null && ofBroker != null) parts.add(broker.connection(), ofBroker);
+        if (ofBroker != null) parts.add(broker, ofBroker);
         var sample = parts.join();
         joined = new Joined(states, sample);
         return sample;
@@ -71,8 +69,8 @@ public final class Samples implements AutoCloseable {
     }
 
     /** The databases name the queues, so the broker comes last. */
-    private Latest<KeptBroker.Answer> latest(
-            Reading<KeptBroker.Answer> reading,
+    private Latest<BrokerSample> latest(
+            Reading<BrokerSample> reading,
             Map<Database, Latest<DatabaseSample>> read,
             Patience patience,
             Instant since) {
@@ -89,14 +87,13 @@ public final class Samples implements AutoCloseable {
     /** Notes an action, so that the next sample shows its effect. It reads nothing yet. */
     public void outdate() {
         databases.values().forEach(Reading::outdate);
-        if (broker != null) broker.reading().outdate();
+        brokerReading.outdate();
     }
 
     @Override
     public void close() {
         databases.values().forEach(Reading::close);
-        if (broker == null) return;
-        broker.reading().close();
-        broker.connection().close();
+        brokerReading.close();
+        broker.close();
     }
 }

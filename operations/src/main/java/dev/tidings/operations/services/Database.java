@@ -3,6 +3,8 @@ package dev.tidings.operations.services;
 import dev.tidings.TidingsException;
 import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.OldTables;
+import dev.tidings.operations.doctor.PostgresInspection.Place;
+import dev.tidings.operations.doctor.QueueSchema;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.StoreInspection;
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,7 @@ public final class Database {
     private final List<String> chosen;
     private final UnaryOperator<String> withoutSecrets;
     private volatile @Nullable Look last;
+    private volatile List<String> queueSchemas = List.of();
 
     /** A reason why the tables of a schema cannot be used. */
     record Flaw(String reason, String remedy) {}
@@ -54,6 +58,21 @@ public final class Database {
     List<Schema> known() {
         var look = last;
         return look == null ? List.of() : look.schemas();
+    }
+
+    List<String> chosen() {
+        return chosen;
+    }
+
+    /** Returns the queues of the last look for them, also if the database is down now. */
+    Optional<Place> queues() {
+        var schemas = queueSchemas;
+        return schemas.isEmpty() ? Optional.empty() : Optional.of(new Place(name, source, schemas, withoutSecrets));
+    }
+
+    boolean lookForQueues() throws SQLException {
+        queueSchemas = QueueSchema.namesIn(source);
+        return !queueSchemas.isEmpty();
     }
 
     /** Looks for schemas, unless the last look is recent. Returns null if that worked. */

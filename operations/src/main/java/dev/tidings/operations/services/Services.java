@@ -7,6 +7,10 @@ import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.doctor.BrokerInspection;
+import dev.tidings.operations.doctor.PostgresInspection;
+import dev.tidings.operations.doctor.PostgresInspection.Place;
+import dev.tidings.operations.doctor.RabbitInspection;
 import dev.tidings.operations.services.Answers.Answer;
 import dev.tidings.postgres.StoreInspection;
 import java.sql.SQLException;
@@ -26,16 +30,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A service has the name of its schema. If several databases have that schema, the name is {@code database.schema}
  * for each of them, so that an old link never leads to another database. Each database gets two connections.
+ *
+ * <p>If no broker is named, it finds queues in the same databases.
  */
 public final class Services implements AutoCloseable {
 
     private final List<Database> databases;
     private final @Nullable BrokerAccess broker;
+    private final @Nullable Place queues;
+    private final boolean findsQueues;
     private final Duration patience;
 
     private Services(Builder builder) {
         this.databases = List.copyOf(builder.databases);
         this.broker = builder.broker;
+        this.queues = builder.queues;
+        this.findsQueues = builder.findsQueues && broker == null && queues == null;
         this.patience = builder.patience;
     }
 
@@ -58,8 +68,22 @@ public final class Services implements AutoCloseable {
         return databases;
     }
 
-    public Optional<BrokerAccess> broker() {
-        return Optional.ofNullable(broker);
+    /** Returns a new inspection, which the caller closes. */
+    public BrokerInspection inspectBroker() {
+        if (broker != null) return RabbitInspection.of(broker);
+        return new PostgresInspection(
+                this::places,
+                databases.stream().flatMap(each -> each.chosen().stream()).toList());
+    }
+
+    private List<Place> places() {
+        if (queues != null) return List.of(queues);
+        return databases.stream().flatMap(each -> each.queues().stream()).toList();
+    }
+
+    /** Looks for queues in a database, unless a broker is named. Returns whether it has found some. */
+    public boolean findQueues(Database database) throws SQLException {
+        return findsQueues && database.lookForQueues();
     }
 
     /** Returns the usable services, and the reasons of the others. */
@@ -156,6 +180,7 @@ public final class Services implements AutoCloseable {
     @Override
     public void close() {
         databases.forEach(Database::close);
+        if (queues != null && queues.source() instanceof TwoConnections own) own.close();
     }
 
     private record Looked(List<Database> sound, List<Outage> outages) {}
@@ -236,6 +261,8 @@ public final class Services implements AutoCloseable {
         private final Duration patience;
         private final List<Database> databases = new ArrayList<>();
         private @Nullable BrokerAccess broker;
+        private @Nullable Place queues;
+        private boolean findsQueues = true;
 
         private Builder(Duration patience) {
             this.patience = patience;
@@ -254,13 +281,7 @@ public final class Services implements AutoCloseable {
             if (password != null) variables.put("TIDINGS_DATABASE_PASSWORD", password);
             var environment = new EnvironmentVariables(variables);
             var first = DatabaseAccess.of(environment);
-            var second = DatabaseAccess.of(environment);
-            var silence = Loan.silence(patience);
-            var source = new TwoConnections(
-                    first.answeringWithin(silence), second.answeringWithin(silence), patience, () -> {
-                        first.close();
-                        second.close();
-                    });
+            var source = connections(first, DatabaseAccess.of(environment));
             var name = first.address().substring(first.address().indexOf('/') + 1);
             return add(name, source, List.of(schemas), environment::withoutSecrets);
         }
@@ -289,8 +310,44 @@ public final class Services implements AutoCloseable {
             return this;
         }
 
+        /** Names a separate database with the queues, as {@link EnvironmentVariables#ofQueues()} returns it. */
+        public Builder queues(EnvironmentVariables shared) throws UnreachableException {
+            try {
+                var first = DatabaseAccess.of(shared);
+                this.queues = new Place(
+                        first.address(), connections(first, DatabaseAccess.of(shared)), List.of(), shared::aboutQueues);
+                return this;
+            } catch (UnreachableException e) {
+                throw e.reworded(shared::aboutQueues);
+            }
+        }
+
+        /** Names the queues by the pool of an application. It takes one connection while it reads them. */
+        public Builder queues(DataSource pool, String schema) {
+            this.queues = new Place(
+                    "schema " + schema,
+                    new TwoConnections(pool, pool, patience, () -> {}),
+                    List.of(schema),
+                    new EnvironmentVariables(Map.of())::withoutSecrets);
+            return this;
+        }
+
+        /** Leaves queues in the databases out, because the services may use another broker. */
+        public Builder withoutBroker() {
+            this.findsQueues = false;
+            return this;
+        }
+
         public Services build() {
             return new Services(this);
+        }
+
+        private TwoConnections connections(DatabaseAccess first, DatabaseAccess second) {
+            var silence = Loan.silence(patience);
+            return new TwoConnections(first.answeringWithin(silence), second.answeringWithin(silence), patience, () -> {
+                first.close();
+                second.close();
+            });
         }
 
         private Builder add(String wanted, TwoConnections source, List<String> schemas, UnaryOperator<String> masking) {
