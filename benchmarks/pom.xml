@@ -16,6 +16,7 @@
     <tests.longest>1800</tests.longest>
     <axon.version>4.13.0</axon.version>
     <byte-buddy.version>1.18.3</byte-buddy.version>
+    <db-scheduler.version>16.7.1</db-scheduler.version>
     <dbos.version>1.1.0-m6</dbos.version>
     <eventuate-tram-sagas.version>0.25.0.RELEASE</eventuate-tram-sagas.version>
     <eventuate-tram.version>0.36.0.RELEASE</eventuate-tram.version>
@@ -233,6 +234,12 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
+    </dependency>
+    <!-- Without its starter, so that it brings no auto-configuration. -->
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler</artifactId>
+      <version>${db-scheduler.version}</version>
     </dependency>
     <dependency>
       <groupId>com.gruelbox</groupId>

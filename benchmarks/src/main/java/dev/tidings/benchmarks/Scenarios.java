@@ -18,6 +18,10 @@ import dev.tidings.benchmarks.scenario.MonitoringCost;
 import dev.tidings.benchmarks.scenario.Once;
 import dev.tidings.benchmarks.scenario.OutboxLatency;
 import dev.tidings.benchmarks.scenario.OutboxRate;
+import dev.tidings.benchmarks.scenario.PostgresBacklog;
+import dev.tidings.benchmarks.scenario.PostgresEffect;
+import dev.tidings.benchmarks.scenario.PostgresHeld;
+import dev.tidings.benchmarks.scenario.PostgresIdle;
 import dev.tidings.benchmarks.scenario.Publish;
 import dev.tidings.benchmarks.scenario.Retry;
 import dev.tidings.benchmarks.scenario.SagaTime;
@@ -63,6 +67,10 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new HeldSnapshot(),
             new Bystanders(),
             new Size(),
+            new PostgresEffect(),
+            new PostgresIdle(),
+            new PostgresBacklog(),
+            new PostgresHeld(),
             new ConsoleCost());
 
     /**

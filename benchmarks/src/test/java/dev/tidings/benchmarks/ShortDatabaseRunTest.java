@@ -14,6 +14,10 @@ import dev.tidings.benchmarks.scenario.HeldSnapshot;
 import dev.tidings.benchmarks.scenario.Once;
 import dev.tidings.benchmarks.scenario.OutboxLatency;
 import dev.tidings.benchmarks.scenario.OutboxRate;
+import dev.tidings.benchmarks.scenario.PostgresBacklog;
+import dev.tidings.benchmarks.scenario.PostgresEffect;
+import dev.tidings.benchmarks.scenario.PostgresHeld;
+import dev.tidings.benchmarks.scenario.PostgresIdle;
 import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Size;
 import dev.tidings.benchmarks.scenario.SlowSagas;
@@ -178,6 +182,48 @@ class ShortDatabaseRunTest {
         });
         assertThat(outcomes.getFirst().series().getLast().settings())
                 .contains("queues 3, instances 2, open sagas 1,000", "statements a second", "MB");
+    }
+
+    /** The scenario fails if a commit has no effect or two, or if a library keeps its row. */
+    @Test
+    void commits_take_effect_without_a_broker() throws Exception {
+        var outcomes = new PostgresEffect().run(ShortRuns.of(1));
+
+        assertThat(outcomes)
+                .hasSize(2)
+                .allSatisfy(outcome -> assertThat(contenders(outcome))
+                        .containsExactly("Spring Modulith", "db-scheduler, woken", "db-scheduler, polling", "Tidings"));
+        assertThat(outcomes.getFirst().baseline()).isNotEqualTo("Tidings");
+        assertThat(rounds(outcomes.getLast())).allSatisfy(round -> {
+            assertThat(round.p50Nanos()).isPositive();
+            assertThat(round.databaseCpuNanos()).isNotEqualTo(Measurement.UNKNOWN);
+        });
+    }
+
+    @Test
+    void a_consumer_handles_the_head_of_queues_in_postgres() throws Exception {
+        var outcome = only(new PostgresBacklog().run(new BenchPlan(1, 2, 3_000, 1).warmedAtMost(0)));
+
+        assertThat(contenders(outcome)).containsExactly("300 waiting", "3,000 waiting");
+        assertThat(rounds(outcome))
+                .allSatisfy(round -> assertThat(round.messages()).isGreaterThanOrEqualTo(300));
+    }
+
+    @Test
+    void queues_in_postgres_deliver_while_a_transaction_is_held_open() throws Exception {
+        var outcome = only(new PostgresHeld().run(SHORT));
+
+        assertThat(contenders(outcome)).containsExactly("before", "still held");
+        assertThat(rounds(outcome))
+                .allSatisfy(round -> assertThat(round.messages()).isPositive());
+    }
+
+    @Test
+    void the_statements_of_idle_queues_in_postgres_are_counted() throws Exception {
+        var outcome = only(new PostgresIdle().run(ShortRuns.of(6)));
+
+        assertThat(outcome.explanation()).contains("200 queues", "-Xmx256m");
+        assertThat(rounds(outcome).getFirst().messages()).isPositive();
     }
 
     private static ScenarioResult only(List<ScenarioResult> outcomes) {

@@ -87,6 +87,30 @@ public enum Library {
             return new ServiceContender(Service.SUBSCRIBER, place);
         }
     },
+    MODULITH_ALONE("Spring Modulith") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.REGISTRY, place);
+        }
+    },
+    DB_SCHEDULER("db-scheduler") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.SCHEDULER, place);
+        }
+    },
+    STARTER_ALONE("Tidings") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.QUEUES, place);
+        }
+    },
+    POSTGRES_QUEUE("Tidings") {
+        @Override
+        Contender at(Place place) {
+            return new QueueContender(place);
+        }
+    },
     OUTBOX("Tidings") {
         @Override
         Contender at(Place place) {

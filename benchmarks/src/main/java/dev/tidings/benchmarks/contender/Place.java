@@ -2,8 +2,12 @@ package dev.tidings.benchmarks.contender;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.postgres.PostgresBroker;
+import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.spi.Broker;
 import java.net.URI;
 import java.util.List;
+import javax.sql.DataSource;
 
 /**
  * Addresses of broker and database for a contender.
@@ -15,6 +19,7 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
     /** Placeholder for contenders without a broker. */
     public static final URI NOWHERE = URI.create("amqp://127.0.0.1");
 
+    private static final String QUEUES = "postgres";
     private static final String JDBC = "jdbc:";
     private static final int USUAL_PORT = 5432;
 
@@ -27,6 +32,20 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
     /** Returns a place without a database. */
     public static Place of(URI broker) {
         return new Place(broker, "", "", "");
+    }
+
+    /** Returns the address of queues in this schema of the place's database. */
+    public static URI queuesIn(String schema) {
+        return URI.create(QUEUES + ":" + schema);
+    }
+
+    /** @param pool only queues in PostgreSQL use it */
+    Broker newBroker(DataSource pool) {
+        if (!broker.getScheme().equals(QUEUES))
+            return RabbitBroker.builder(broker).build();
+        return PostgresBroker.builder(pool)
+                .schema(broker.getSchemeSpecificPart())
+                .build();
     }
 
     /** Parses {@link #arguments()}, which follow the name of the library. */

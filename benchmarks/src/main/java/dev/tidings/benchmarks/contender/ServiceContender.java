@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** One of two Spring Boot services. It runs for all turns, and meets the other one in a {@link SharedTurn}. */
+/** A Spring Boot service that runs for all turns. Publisher and subscriber meet in a {@link SharedTurn}. */
 public final class ServiceContender implements Contender {
 
     /** Limit of events without their effect. More would let a publisher run away from a slow subscriber. */

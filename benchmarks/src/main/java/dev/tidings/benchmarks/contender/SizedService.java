@@ -17,8 +17,8 @@ import dev.tidings.benchmarks.contender.OrderSaga.State;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.micrometer.TidingsMetrics;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.saga.Saga;
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.monitoring.Sample;
 import dev.tidings.spi.monitoring.TidingsListener;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -45,12 +45,15 @@ public final class SizedService {
     private final LongAdder orders = new LongAdder();
     private final LongAdder silences = new LongAdder();
     private final CountedStatements statements = new CountedStatements();
+    private final CountedStatements ofBroker = new CountedStatements();
 
     /** The questions that an instance answers. Counts begin at its start. */
     public enum Figure {
         MESSAGES,
         ORDERS,
         STATEMENTS,
+        /** Statements of queues in PostgreSQL, which {@link #STATEMENTS} does not include. */
+        BROKER_STATEMENTS,
         /** Samples that reported a database without an answer. */
         SILENCES,
         /** Bytes in use after a full collection. */
@@ -84,12 +87,14 @@ public final class SizedService {
 
     /** Declares the queues of the participants, and returns a running instance that has only the saga. */
     public static Tidings withoutParticipants(Place place, DataSource pool, String schema) {
-        var participants = application(place, pool, schema);
+        var participants = application(place.newBroker(pool), pool, schema);
         OrderSaga.participants(new Accounts()).forEach(participants::subscribe);
         try (var declaring = participants.build()) {
             declaring.start();
         }
-        var tidings = application(place, pool, schema).saga(definition()).build();
+        var tidings = application(place.newBroker(pool), pool, schema)
+                .saga(definition())
+                .build();
         tidings.start();
         return tidings;
     }
@@ -107,10 +112,10 @@ public final class SizedService {
         return pool;
     }
 
-    private static Tidings.Builder application(Place place, DataSource pool, String schema) {
+    private static Tidings.Builder application(Broker broker, DataSource pool, String schema) {
         return Tidings.builder()
                 .source("urn:tidings:benchmarks:size")
-                .broker(RabbitBroker.builder(place.broker()).build())
+                .broker(broker)
                 .format(CloudEventsJson.format())
                 .store(PostgresStore.of(pool, schema))
                 .types(Placed.class);
@@ -118,7 +123,7 @@ public final class SizedService {
 
     private Tidings build(Place place, DataSource pool, String schema, int queues) {
         var accounts = new Accounts();
-        var application = application(place, statements.on(pool), schema)
+        var application = application(place.newBroker(ofBroker.on(pool)), statements.on(pool), schema)
                 .listener(TidingsMetrics.of(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)))
                 .listener(new TidingsListener() {
                     @Override
@@ -164,6 +169,7 @@ public final class SizedService {
             case MESSAGES -> messages.sum();
             case ORDERS -> orders.sum();
             case STATEMENTS -> statements.count();
+            case BROKER_STATEMENTS -> ofBroker.count();
             case SILENCES -> silences.sum();
             case HEAP -> liveHeap();
             case PLATFORM_THREADS -> ManagementFactory.getThreadMXBean().getThreadCount();

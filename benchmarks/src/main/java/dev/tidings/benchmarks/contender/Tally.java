@@ -87,6 +87,7 @@ public final class Tally {
                 cost.systemNanos(),
                 cost.contextSwitches(),
                 cost.roundTrips(),
-                cost.compilingNanos());
+                cost.compilingNanos(),
+                Measurement.UNKNOWN);
     }
 }

@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Runs one contender in its own process. Commands arrive as lines on standard input:
  *
  * <ul>
- *   <li>{@code publish <seconds> <per second>}
+ *   <li>{@code publish <seconds> <per second>}, also while it consumes
  *   <li>{@code consume [now]}, then any number of {@code so far}, {@code restart}, {@code vitals} and
  *   {@code reach <messages>}, and finally {@code until <messages>}
  *   <li>for event stores: {@code fill <events>}, and {@code append}, {@code read} or {@code enrol} with
@@ -108,6 +108,10 @@ final class Worker {
         private void meanwhile(String command, Tally tally) throws Exception {
             if (command.startsWith("append ")) {
                 append(command.split(" ", -1));
+                return;
+            }
+            if (command.startsWith("publish ")) {
+                publish(pace(command.split(" ", -1)));
                 return;
             }
             if (command.equals("restart")) tally.restart();

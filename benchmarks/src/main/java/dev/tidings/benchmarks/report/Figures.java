@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param systemNanos part of the CPU time in the kernel, per message
  * @param contextSwitches per message
  * @param roundTrips to the database, per message
+ * @param databaseCpuNanos per message
  * @param compiling share of the time in which the JIT compiler had work
  * @param toRelease the rate divided by that of the same contender on the earlier release, in the same round
  */
@@ -32,6 +33,7 @@ record Figures(
         @Nullable Spread systemNanos,
         @Nullable Spread contextSwitches,
         @Nullable Spread roundTrips,
+        @Nullable Spread databaseCpuNanos,
         @Nullable Spread compiling,
         @Nullable Spread toRelease) {
 
@@ -49,6 +51,7 @@ record Figures(
                 spread(series, round -> known(round.systemNanos()) / round.messages()),
                 spread(series, round -> known(round.contextSwitches()) / round.messages()),
                 spread(series, round -> known(round.roundTrips()) / round.messages()),
+                spread(series, round -> known(round.databaseCpuNanos()) / round.messages()),
                 spread(series, Measurement::compiling),
                 outcome.named(Series.previous(series.contender()))
                         .map(previous -> rates(series, previous))
@@ -82,6 +85,7 @@ record Figures(
         return switch (outcome.compared()) {
             case RATE -> round.rate();
             case TIME -> 1 / round.rate();
+            case P50 -> known(round.p50Nanos());
             case P99 -> known(round.p99Nanos());
         };
     }

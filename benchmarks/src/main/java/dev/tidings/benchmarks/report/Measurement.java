@@ -14,6 +14,7 @@ package dev.tidings.benchmarks.report;
  * @param contextSwitches of the contender's threads
  * @param roundTrips to the database, of all processes in this time; known only behind a proxy
  * @param compilingNanos time of the JIT compiler's threads, including their wait for a CPU
+ * @param databaseCpuNanos CPU time of the database server
  */
 public record Measurement(
         long messages,
@@ -27,7 +28,8 @@ public record Measurement(
         long systemNanos,
         long contextSwitches,
         long roundTrips,
-        long compilingNanos) {
+        long compilingNanos,
+        long databaseCpuNanos) {
 
     public static final long UNKNOWN = -1;
 
@@ -55,6 +57,7 @@ public record Measurement(
                 systemNanos,
                 contextSwitches,
                 UNKNOWN,
+                UNKNOWN,
                 UNKNOWN);
     }
 
@@ -77,6 +80,7 @@ public record Measurement(
                 UNKNOWN,
                 UNKNOWN,
                 roundTrips,
+                UNKNOWN,
                 UNKNOWN);
     }
 
@@ -94,7 +98,25 @@ public record Measurement(
                 sum(systemNanos, other.systemNanos, other),
                 sum(contextSwitches, other.contextSwitches, other),
                 roundTrips,
-                Math.max(compilingNanos, other.compilingNanos));
+                Math.max(compilingNanos, other.compilingNanos),
+                databaseCpuNanos);
+    }
+
+    public Measurement withDatabaseCpu(long used) {
+        return new Measurement(
+                messages,
+                nanos,
+                p50Nanos,
+                p99Nanos,
+                p999Nanos,
+                maxNanos,
+                allocatedBytes,
+                cpuNanos,
+                systemNanos,
+                contextSwitches,
+                roundTrips,
+                compilingNanos,
+                used);
     }
 
     private long sum(long mine, long others, Measurement other) {

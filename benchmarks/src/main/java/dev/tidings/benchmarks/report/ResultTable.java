@@ -49,6 +49,7 @@ public final class ResultTable {
                 "CPU µs/message",
                 "in kernel",
                 "switches"));
+        if (isKnown(Figures::databaseCpuNanos)) titles.add("database CPU µs/message");
         if (isKnown(Figures::roundTrips)) titles.add("round trips");
         if (isKnown(Figures::compiling)) titles.add("compiling");
         if (isKnown(Figures::toRelease)) titles.add("rate to the release");
@@ -64,6 +65,7 @@ public final class ResultTable {
         var compared = switch (outcome.compared()) {
             case RATE -> "ratio";
             case TIME -> "time";
+            case P50 -> "p50";
             case P99 -> "p99";
         };
         return compared + " to " + outcome.baseline();
@@ -84,6 +86,7 @@ public final class ResultTable {
                 median(figures.cpuNanos(), NANOS_PER_MICRO),
                 median(figures.systemNanos(), NANOS_PER_MICRO),
                 median(figures.contextSwitches(), 1)));
+        if (isKnown(Figures::databaseCpuNanos)) row.add(median(figures.databaseCpuNanos(), NANOS_PER_MICRO));
         if (isKnown(Figures::roundTrips)) row.add(median(figures.roundTrips(), 1));
         if (isKnown(Figures::compiling)) row.add(median(figures.compiling(), 1));
         if (isKnown(Figures::toRelease)) row.add(ranged(figures.toRelease()));

@@ -36,6 +36,8 @@ public record ScenarioResult(
         RATE,
         /** Time for one message of a round; less is better. */
         TIME,
+        /** Median latency; less is better. */
+        P50,
         /** 99th percentile of the latency; less is better. */
         P99
     }
@@ -46,6 +48,10 @@ public record ScenarioResult(
 
     public static ScenarioResult ofTimes(String scenario, String explanation, String baseline, List<Series> series) {
         return new ScenarioResult(scenario, explanation, baseline, Compared.TIME, series);
+    }
+
+    public static ScenarioResult ofMedians(String scenario, String explanation, String baseline, List<Series> series) {
+        return new ScenarioResult(scenario, explanation, baseline, Compared.P50, series);
     }
 
     public static ScenarioResult ofTails(String scenario, String explanation, String baseline, List<Series> series) {

@@ -109,7 +109,18 @@ public final class CommitToEffect implements Scenario {
                 perSecond);
     }
 
-    private static double medianRate(Series series) {
+    /** At the highest rate, a latency only shows how many events may be under way. */
+    static long untimed(Pace pace) {
+        return pace.perSecond() == 0 ? Long.MAX_VALUE : (long) (pace.perSecond() * pace.seconds() * LEAD_IN_SHARE);
+    }
+
+    static void requireOneEffectEach(DatabaseStage database, long commits) throws SQLException {
+        var found = database.text(BALANCE);
+        if (!found.equals(commits + " commits, " + commits + " effects, 0 accounts differ"))
+            throw new BenchException(commits + " transactions have committed, but the tables show " + found + ".");
+    }
+
+    static double medianRate(Series series) {
         var rates =
                 series.rounds().stream().mapToDouble(Measurement::rate).sorted().toArray();
         return (rates[(rates.length - 1) / 2] + rates[rates.length / 2]) / 2;
@@ -165,13 +176,8 @@ public final class CommitToEffect implements Scenario {
             var published = services.publisher().publish(pace);
             var effects = services.consumer().until(published.messages());
             commits += published.messages();
-            requireOneEffectEach();
+            requireOneEffectEach(database, commits);
             return effects.withCostOf(published);
-        }
-
-        /** At the highest rate, a latency only shows how many events may be under way. */
-        private static long untimed(Pace pace) {
-            return pace.perSecond() == 0 ? Long.MAX_VALUE : (long) (pace.perSecond() * pace.seconds() * LEAD_IN_SHARE);
         }
 
         /** Does not analyze the Spring stack's empty tables, which would lead the planner to scan them. */
@@ -180,12 +186,6 @@ public final class CommitToEffect implements Scenario {
             database.execute("truncate " + SpringStack.HANDLED);
             database.forgetInbox(next.own(Schemas.READER));
             database.tidy(next.own(Schemas.SCHEMA) + ".outbox", Books.SENT, Books.RECEIVED);
-        }
-
-        private void requireOneEffectEach() throws SQLException {
-            var found = database.text(BALANCE);
-            if (!found.equals(commits + " commits, " + commits + " effects, 0 accounts differ"))
-                throw new BenchException(commits + " transactions have committed, but the tables show " + found + ".");
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.postgres.Migrations;
+import dev.tidings.postgres.PostgresBroker;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;
@@ -111,10 +112,20 @@ final class DatabaseStage implements AutoCloseable {
 
     /** Creates one more schema with Tidings' tables, which is dropped like the others. */
     void migrate(String schema) throws SQLException {
+        create(schema, Migrations.script(schema));
+    }
+
+    /** Creates a schema for queues, and returns the address for contenders that use it as their broker. */
+    Place queues(String schema) throws SQLException {
+        create(schema, PostgresBroker.script(schema));
+        return place(Place.queuesIn(schema));
+    }
+
+    private void create(String schema, String script) throws SQLException {
         if (text("select to_regnamespace('" + schema + "') is not null").equals("t"))
             throw new BenchException("The given database already has a schema " + schema + ". Use one without it.");
         schemas.add(schema);
-        execute(Migrations.script(schema));
+        execute(script);
     }
 
     boolean isPrivate() {

@@ -16,7 +16,7 @@ public final class HeldSnapshot implements Scenario {
 
     private static final int BURST = 10_000;
     private static final int WARM_UP = 5;
-    private static final int PER_SECOND = 800;
+    static final int PER_SECOND = 800;
 
     /** The relay renews its leases three times in a lease, and stores its floors once. */
     private static final long PER_RENEWAL =

@@ -9,7 +9,8 @@ public interface Deposits {
      * Changes the row of an account and publishes one event, in one transaction.
      *
      * @param dueAt from {@link System#nanoTime()}; the event carries it
-     * @param batched whether the event is for the subscription with batches, which only Tidings has here
+     * @param batched whether the event is for the subscription with batches; for db-scheduler, whether it waits for the
+     *     next poll
      */
     void make(UUID account, long dueAt, boolean batched);
 }

@@ -25,7 +25,10 @@ public enum Service {
     MODULITH(SpringStack.Publishing.class),
     LISTENER(SpringStack.Subscribing.class),
     PUBLISHER(WithTidings.Publishing.class),
-    SUBSCRIBER(WithTidings.Subscribing.class);
+    SUBSCRIBER(WithTidings.Subscribing.class),
+    REGISTRY(WithModulith.class),
+    SCHEDULER(WithScheduler.class),
+    QUEUES(WithTidings.Alone.class);
 
     /** The size of the batches of the second subscription of {@link #SUBSCRIBER}. */
     public static final int BATCH = 50;
@@ -53,6 +56,10 @@ public enum Service {
         properties.put("tidings.store.migrate", false);
         if (this == SUBSCRIBER)
             properties.put("tidings.subscriptions[" + WithTidings.BATCHED_QUEUE + "].batched", String.valueOf(BATCH));
+        if (this == QUEUES) {
+            properties.remove("tidings.broker.uri");
+            properties.put("tidings.broker.type", "postgres");
+        }
         properties.putAll(settings());
         var environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(libraries());
@@ -79,6 +86,11 @@ public enum Service {
                         + SpringStack.MESSAGES_PER_ACK + " messages";
             case PUBLISHER -> "Spring Boot " + SpringBootVersion.getVersion() + ", @Transactional and Publisher";
             case SUBSCRIBER -> "@Subscribe";
+            case REGISTRY ->
+                "Spring Modulith " + Externalized.class.getPackage().getImplementationVersion()
+                        + ", JDBC registry with only its primary key, @ApplicationModuleListener";
+            case SCHEDULER -> "one-time tasks with JSON, lock-and-fetch";
+            case QUEUES -> "@Transactional, Publisher and @Subscribe, queues in PostgreSQL";
         };
         var settings = settings();
         return code + (settings.isEmpty() ? ", default settings" : " " + settings);
@@ -88,6 +100,8 @@ public enum Service {
         var settings = new TreeMap<String, String>();
         if (this == MODULITH) settings.putAll(SpringStack.PUBLISHING);
         if (this == LISTENER) settings.putAll(SpringStack.SUBSCRIBING);
+        if (this == REGISTRY) settings.putAll(WithModulith.SETTINGS);
+        if (this == SCHEDULER) settings.putAll(WithScheduler.SETTINGS);
         var prefix = "bench." + applicationName() + ".";
         for (var key : System.getProperties().stringPropertyNames())
             if (key.startsWith(prefix)) settings.put(key.substring(prefix.length()), System.getProperty(key));
@@ -98,7 +112,9 @@ public enum Service {
         return switch (this) {
             case MODULITH -> AutoConfigurations.only(BOOT_AMQP, "org.springframework.modulith.");
             case LISTENER -> AutoConfigurations.only(BOOT_AMQP);
-            case PUBLISHER, SUBSCRIBER -> AutoConfigurations.only("dev.tidings.");
+            case REGISTRY -> AutoConfigurations.only("org.springframework.modulith.");
+            case SCHEDULER -> AutoConfigurations.only();
+            case PUBLISHER, SUBSCRIBER, QUEUES -> AutoConfigurations.only("dev.tidings.");
         };
     }
 

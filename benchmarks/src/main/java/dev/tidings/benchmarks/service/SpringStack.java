@@ -40,21 +40,27 @@ public final class SpringStack {
     public static final String HANDLED = "bench.handled_event";
 
     /**
+     * The vacuum of Tidings' outbox. It does not shrink the table, because a statement that is planned on an empty table
+     * would scan it from then on.
+     */
+    static final String VACUUM = """
+        with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 5000,
+              autovacuum_vacuum_insert_scale_factor = 0, autovacuum_vacuum_insert_threshold = 50000,
+              autovacuum_analyze_scale_factor = 0, autovacuum_analyze_threshold = 50000,
+              autovacuum_vacuum_cost_delay = 0, vacuum_truncate = false)""";
+
+    /**
      * Modulith's columns, without its two further indexes: it completes a publication by its id, and no completed row
-     * stays. The vacuum is that of Tidings' outbox. It does not shrink the table, because a statement that is planned
-     * on an empty table would scan it from then on.
+     * stays.
      */
     public static final String TABLES = """
         create table %s (
             id uuid primary key, listener_id text not null, event_type text not null, serialized_event text not null,
             publication_date timestamptz not null, completion_date timestamptz, status text, completion_attempts int,
             last_resubmission_date timestamptz)
-        with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 5000,
-              autovacuum_vacuum_insert_scale_factor = 0, autovacuum_vacuum_insert_threshold = 50000,
-              autovacuum_analyze_scale_factor = 0, autovacuum_analyze_threshold = 50000,
-              autovacuum_vacuum_cost_delay = 0, vacuum_truncate = false);
+        %s;
         create table %s (id uuid primary key, handled_at timestamptz not null default now())
-        """.formatted(PUBLICATIONS, HANDLED);
+        """.formatted(PUBLICATIONS, VACUUM, HANDLED);
 
     static final int MESSAGES_PER_ACK = 16;
 
@@ -86,7 +92,7 @@ public final class SpringStack {
     private static final long CONFIRM_SECONDS = 60;
 
     /** Together with the data, it gives a body of 1,024 bytes, sometimes a digit more or less. */
-    private static final String FILLER = "x".repeat(895);
+    static final String FILLER = "x".repeat(895);
 
     private static final String REMEMBER = "insert into " + HANDLED + " (id) values (?) on conflict do nothing";
 

@@ -6,9 +6,10 @@ import dev.tidings.Subject;
 import dev.tidings.spring.Subscribe;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Import;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Two services as the getting-started page writes them. */
+/** Services as the getting-started page writes them. */
 final class WithTidings {
 
     static final String BATCHED_QUEUE = "books.deposit.bulk.queue";
@@ -24,6 +25,10 @@ final class WithTidings {
     /** A second type lets the same two processes serve the subscription with batches. */
     @EventType("deposit.bulk")
     public record Bulk(@Subject UUID account, long dueAt, String filler) {}
+
+    /** One application with both ends. */
+    @Import({Publishing.class, Subscribing.class})
+    static class Alone {}
 
     @EnableAutoConfiguration
     static class Publishing implements Deposits {

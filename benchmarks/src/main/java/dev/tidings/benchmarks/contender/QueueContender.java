@@ -1,0 +1,77 @@
+package dev.tidings.benchmarks.contender;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.postgres.PostgresStore;
+import java.util.Collections;
+
+/** Tidings with default settings, as the consumer of a queue in PostgreSQL. */
+public final class QueueContender implements Contender {
+
+    /** The default of HikariCP. */
+    private static final int POOL = 10;
+
+    private static final int PUBLISHED_TOGETHER = 1_000;
+
+    private final Place place;
+    private final HikariDataSource pool;
+    private final Accounts accounts = new Accounts();
+
+    QueueContender(Place place) {
+        this.place = place;
+        this.pool = place.pool(POOL);
+    }
+
+    /** Publishes messages without an outbox. A consumer must have declared the queue. */
+    public static void fill(Place place, int messages) {
+        try (var pool = place.pool(POOL);
+                var tidings = application(place, pool).types(Measured.class).build()) {
+            tidings.start();
+            for (int left = messages; left > 0; left -= PUBLISHED_TOGETHER)
+                tidings.publisher()
+                        .publishAll(Collections.nCopies(Math.min(left, PUBLISHED_TOGETHER), TidingsContender.event(0)));
+        }
+    }
+
+    private static Tidings.Builder application(Place place, HikariDataSource pool) {
+        return Tidings.builder()
+                .source("urn:tidings:benchmarks")
+                .broker(place.newBroker(pool))
+                .format(CloudEventsJson.format());
+    }
+
+    @Override
+    public Consuming consume(Tally tally) {
+        var tidings = application(place, pool)
+                .store(PostgresStore.of(pool, Schemas.READER))
+                .subscribe(Subscription.of(Load.QUEUE).on(Measured.class, (message, tx) -> {
+                    accounts.change(tx.connection());
+                    tally.done(0);
+                }))
+                .build();
+        tidings.start();
+        return tidings::close;
+    }
+
+    @Override
+    public void publish(Pace pace, Tally tally) {
+        throw new UnsupportedOperationException("it only consumes");
+    }
+
+    @Override
+    public String publishing() {
+        return "";
+    }
+
+    @Override
+    public String consuming() {
+        return "default settings, inbox and one update a message; a pool of " + POOL;
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}

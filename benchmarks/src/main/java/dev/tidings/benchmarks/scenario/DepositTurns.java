@@ -1,0 +1,29 @@
+package dev.tidings.benchmarks.scenario;
+
+import dev.tidings.benchmarks.contender.Pace;
+import dev.tidings.benchmarks.contender.Schemas;
+import dev.tidings.benchmarks.contender.SharedTurn;
+import dev.tidings.benchmarks.contender.WorkerProcess;
+import dev.tidings.benchmarks.report.Measurement;
+import dev.tidings.benchmarks.service.Books;
+import java.util.List;
+
+/** Turns of applications that handle their own deposits. */
+record DepositTurns(DatabaseStage database, SharedTurn shared) {
+
+    /** Begins with new business rows, because a held transaction would keep their old versions and slow each update. */
+    Measurement take(WorkerProcess application, Pace pace, boolean batched) throws Exception {
+        for (var table : List.of(Books.SENT, Books.RECEIVED)) {
+            database.execute("drop table if exists " + table + "; " + Books.script(table));
+            database.tidy(table);
+        }
+        database.forgetInbox(Schemas.SCHEMA);
+        shared.begin(batched, CommitToEffect.untimed(pace));
+        var effects = DatabaseCpu.during(database, () -> {
+            application.consume();
+            return application.until(application.publish(pace).messages());
+        });
+        CommitToEffect.requireOneEffectEach(database, effects.messages());
+        return effects;
+    }
+}
