@@ -1,14 +1,16 @@
 package dev.tidings.cli;
 
-import java.sql.SQLException;
-import org.junit.jupiter.api.Test;
-import dev.tidings.postgres.PostgresBroker;
-import org.junit.jupiter.api.extension.ExtendWith;
-import dev.tidings.spi.OutgoingMessage;
-import dev.tidings.MessageProperties;
-import dev.tidings.spi.Topology;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.MessageProperties;
+import dev.tidings.postgres.PostgresBroker;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.Topology;
+import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
 @ExtendWith(Parts.Extension.class)
 @Tag("faults")
 class MoveQueuesTest {
@@ -16,10 +18,15 @@ class MoveQueuesTest {
     @Test
     void waiting_messages_move_once(Parts parts) throws SQLException {
         try {
-            try (var queues = PostgresBroker.builder(parts.dataSource()).schema("moving").build()) {
+            try (var queues =
+                    PostgresBroker.builder(parts.dataSource()).schema("moving").build()) {
                 queues.start();
-                queues.declare(Topology.empty().queue("moving.queue")).toCompletableFuture().join();
-                queues.publish(new OutgoingMessage("", "moving.queue", MessageProperties.none(), new byte[1])).toCompletableFuture().join();
+                queues.declare(Topology.empty().queue("moving.queue"))
+                        .toCompletableFuture()
+                        .join();
+                queues.publish(new OutgoingMessage("", "moving.queue", MessageProperties.none(), new byte[1]))
+                        .toCompletableFuture()
+                        .join();
 
                 assertThat(move(parts.operator()).err()).contains("still use the queues");
             }

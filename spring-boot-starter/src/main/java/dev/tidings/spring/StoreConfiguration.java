@@ -40,11 +40,15 @@ class StoreConfiguration {
                 schema,
                 migration.getIfAvailable(),
                 properties.store().migrate());
-        return tables.open(connections -> {
-            var store = store(connections, schema);
-            if (properties.store().freezePartitions()) store = store.withFrozenPartitions();
-            return direct == null ? store : store.listeningOn(OtherConnections.of(dataSource, direct, null, null));
-        });
+        return tables.open(
+                connections -> {
+                    var store = store(connections, schema);
+                    if (properties.store().freezePartitions()) store = store.withFrozenPartitions();
+                    return direct == null
+                            ? store
+                            : store.listeningOn(OtherConnections.of(dataSource, direct, null, null));
+                },
+                () -> AbandonedQueues.refuse(dataSource, properties));
     }
 
     private static PostgresStore store(DataSource dataSource, String schema) {

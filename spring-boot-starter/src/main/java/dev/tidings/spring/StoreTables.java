@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessResourceFailureException;
 
 /**
  * The tables of the application's store, which startup creates or checks. Without Flyway, startup continues while the
@@ -29,11 +30,12 @@ record StoreTables(
     /**
      * Returns a store whose tables are ready, or will be as soon as the database answers.
      *
+     * @param whenReady a further check, which runs only if the database answers now
      * @throws ConfigurationException if tables are missing; it names the remedy
      */
-    PostgresStore open(Function<DataSource, PostgresStore> stores) {
+    PostgresStore open(Function<DataSource, PostgresStore> stores, Runnable whenReady) {
         var store = stores.apply(dataSource);
-        if (isThere() && tryToMigrate()) verify(store);
+        if (isThere() && tryToMigrate()) verify(store, whenReady);
         else if (migration != null) return stores.apply(new DeferredMigration(dataSource, this::migrate));
         return store;
     }
@@ -56,12 +58,13 @@ record StoreTables(
         return migration == null || migration.canWait();
     }
 
-    private void verify(PostgresStore store) {
+    private void verify(PostgresStore store, Runnable whenReady) {
         try {
             store.verify();
+            whenReady.run();
         } catch (MissingTablesException e) {
             throw told(e);
-        } catch (UnavailableException e) {
+        } catch (UnavailableException | DataAccessResourceFailureException e) {
             // The database answered a moment ago. If it is down again, Tidings logs it at its start.
         }
     }

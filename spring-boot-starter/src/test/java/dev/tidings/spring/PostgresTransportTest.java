@@ -10,7 +10,9 @@ import dev.tidings.ReplyType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.spring.Fleet.LogWritten;
+import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Fleet.ShipSighted;
+import dev.tidings.testkit.rabbit.FreePort;
 import java.time.Duration;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -119,5 +121,20 @@ class PostgresTransportTest {
     void the_start_fails_without_a_database() {
         bare.run(context ->
                 assertThat(context).getFailure().hasStackTraceContaining("the application has no DataSource"));
+    }
+
+    @Test
+    void a_service_does_not_start_on_rabbitmq_while_its_messages_wait_in_postgresql() {
+        var service = database.under(bare, 10).withPropertyValues("tidings.store.schema=leaving");
+        service.withBean(Subscription.class, () -> Subscription.of("left").on(ShipLost.class, (message, tx) -> {}))
+                .run(context -> {
+                    await().until(() -> database.count("select count(*) from leaving.service_binding") > 0);
+                    context.getBean(Tidings.class).stopConsuming();
+                    context.getBean(Tidings.class).publisher().publish(new ShipLost("Pequod"));
+                });
+
+        service.withPropertyValues(
+                        "tidings.broker.type=rabbitmq", "tidings.broker.uri=amqp://127.0.0.1:" + FreePort.take())
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("[left]"));
     }
 }
