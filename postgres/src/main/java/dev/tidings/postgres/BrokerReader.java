@@ -100,7 +100,7 @@ final class BrokerReader implements BackgroundTask.Pass {
     }
 
     private void forgetEnded() {
-        for (var each : consumptions) {
+        for (var each : List.copyOf(consumptions)) {
             var consumer = each.consumer();
             if (consumer != null && !consumer.hasSession()) each.unsubscribed();
             if (each.consumer() == null && each.isClosed()) {

@@ -49,8 +49,8 @@ final class BrokerTopology {
         var served = List.copyOf(requests);
         database.callOn(connection, open -> statements.declare(open, requireNonNull(wanted.get())));
         declaredIn = session;
-        requests.removeAll(served);
         for (var each : served) each.complete(null);
+        requests.removeIf(CompletableFuture::isDone);
     }
 
     /** Declares again, because somebody may have deleted a queue. */
@@ -60,6 +60,7 @@ final class BrokerTopology {
 
     /** Fails the open requests. The client still declares their topology when it can. */
     void refuse(ConfigurationException why) {
+        forget();
         for (var each : requests) each.completeExceptionally(why);
     }
 }

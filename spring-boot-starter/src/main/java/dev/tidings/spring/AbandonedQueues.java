@@ -12,10 +12,10 @@ final class AbandonedQueues {
 
     /** Other applications may use the same database, so only the queues of this service's messages count. */
     private static final String IN_USE = """
-        select q.name from "%1$s".queue q
-         where (q.name in (select queue from %2$s.service_binding)
-                or q.id in (select b.queue from "%1$s".binding b join %2$s.service_publication p using (exchange)))
-           and (exists (select from "%1$s".message m where m.queue = q.id) or exists (select from "%1$s".consumer c where c.queue = q.id))
+        select q.name from "{queues}".queue q
+         where (q.name in (select queue from {store}.service_binding)
+                or q.id in (select b.queue from "{queues}".binding b join {store}.service_publication p using (exchange)))
+           and (exists (select from "{queues}".message m where m.queue = q.id) or exists (select from "{queues}".consumer c where c.queue = q.id))
          order by 1 limit 5""";
 
     private AbandonedQueues() {}
@@ -26,7 +26,9 @@ final class AbandonedQueues {
         for (var schema : jdbc.queryForList(
                 READABLE, String.class, properties.broker().postgres().schema())) {
             var queues = jdbc.queryForList(
-                    IN_USE.formatted(schema, properties.store().schema()), String.class);
+                    IN_USE.replace("{queues}", schema)
+                            .replace("{store}", properties.store().schema()),
+                    String.class);
             if (!queues.isEmpty())
                 throw new InvalidPropertyException(
                         "tidings.broker.type",

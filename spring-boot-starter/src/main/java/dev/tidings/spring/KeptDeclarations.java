@@ -50,6 +50,7 @@ final class KeptDeclarations implements MethodInterceptor {
     }
 
     @Override
+    @SuppressWarnings("NullAway") // a method without a result returns null
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         var method = call.getMethod().getName();
         var status = waiting;
