@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends transfers to the producers in turn and records each answer. It never repeats a transfer, so an unknown outcome
@@ -44,11 +45,16 @@ final class Driver {
         this.producers = producers;
     }
 
-    /** Sends the load. Returns when each transfer has an answer or has timed out. */
-    void drive(TorturePlan.Load load) throws InterruptedException {
+    /**
+     * Sends the load. Returns when each transfer has an answer or has timed out.
+     *
+     * @param mayEnd asked before each transfer beyond the load's number
+     */
+    void drive(TorturePlan.Load load, BooleanSupplier mayEnd) throws InterruptedException {
         long began = System.nanoTime();
-        pace.run(load.messages(), load.rate(), number -> {
+        pace.run(Integer.MAX_VALUE, load.rate(), number -> {
             if (System.nanoTime() - began > load.longest().toNanos()) pace.stop();
+            else if (number > load.messages() && mayEnd.getAsBoolean()) pace.stop();
             else send(load.transfer(number));
         });
     }

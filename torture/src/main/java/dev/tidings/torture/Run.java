@@ -2,6 +2,7 @@ package dev.tidings.torture;
 
 import dev.tidings.torture.bank.Accounts;
 import dev.tidings.torture.bank.Person;
+import dev.tidings.torture.bank.Queues;
 import dev.tidings.torture.bug.SeededBug;
 import dev.tidings.torture.fault.FaultInjector;
 import dev.tidings.torture.ledger.Evidence;
@@ -10,6 +11,7 @@ import dev.tidings.torture.ledger.Ledger;
 import dev.tidings.torture.ledger.Violation;
 import dev.tidings.torture.report.Findings;
 import dev.tidings.torture.report.Progress;
+import dev.tidings.torture.world.Witness;
 import dev.tidings.torture.world.World;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -71,7 +73,7 @@ public final class Run {
     private Findings run(Ledger ledger) throws IOException, InterruptedException, SQLException {
         var striker = new FaultInjector(
                 world, plan.faults(), plan.faultEvery(), plan.load().seed(), progress::say);
-        try (var witness = plan.faults().isEmpty() ? Witness.of(world.brokers().uri()) : null) {
+        try (var witness = plan.faults().isEmpty() ? world.queues().witness(Queues.BOOKING) : null) {
             return run(ledger, striker, witness);
         }
     }
@@ -92,6 +94,9 @@ public final class Run {
             violations.add(new Violation(
                     Violation.Check.WASTE,
                     witness.repeated() + " messages were published again, and nothing was broken"));
+        if (!striker.hasCompleted(plan.rounds()))
+            violations.add(new Violation(
+                    Violation.Check.HARNESS, "the time ended before the rounds of faults; raise --minutes"));
         striker.failures().forEach(what -> violations.add(new Violation(Violation.Check.HARNESS, what)));
         return new Findings(plan.load().seed(), began, ledger.entries(), evidence, striker.struck(), violations);
     }
@@ -99,7 +104,7 @@ public final class Run {
     private void drive(Ledger ledger, FaultInjector striker) throws InterruptedException {
         var driver = new Driver(ledger, world.producers(), world.traffic());
         var driving = new FutureTask<@Nullable Void>(() -> {
-            driver.drive(plan.load());
+            driver.drive(plan.load(), () -> plan.rounds() == 0 || striker.endAfter(plan.rounds()));
             return null;
         });
         var thread = Thread.ofPlatform().name("driver").start(driving);
@@ -139,7 +144,7 @@ public final class Run {
             boolean quiet = pulse.equals(before);
             before = pulse;
             if (quiet && isEmpty(pulse)) {
-                var evidence = accounts.evidence(world.brokers().depths());
+                var evidence = accounts.evidence(world.queues().depths());
                 if (Judge.judge(ledger.entries(), evidence, Accounts.MONEY).isEmpty()) return evidence;
             }
             if (!plan.bug().isEmpty() && isProven(ledger)) return accounts.evidence(Map.of());
@@ -148,7 +153,7 @@ public final class Run {
                     ? Long.MAX_VALUE
                     : MOST_PATIENCES * plan.patience().toNanos();
             if (System.nanoTime() - moved > plan.patience().toNanos() || System.nanoTime() - began > longest)
-                return accounts.evidence(world.brokers().depths());
+                return accounts.evidence(world.queues().depths());
             show(ledger, striker, "settling");
             TimeUnit.MILLISECONDS.sleep(
                     Math.clamp(PAUSES_PER_COUNT * countMillis, LOOK_MILLIS, LONGEST_LOOK_MILLIS)); // poll interval

@@ -8,12 +8,14 @@ import dev.tidings.torture.fault.Faults;
 import dev.tidings.torture.report.Progress;
 import dev.tidings.torture.report.Report;
 import dev.tidings.torture.shop.OrderTorture;
+import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 import dev.tidings.torture.world.WorldSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,12 @@ public final class TortureCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
+
+    @Option(
+            names = "--transport",
+            paramLabel = "NAME",
+            description = "rabbitmq (the default), or postgres for queues in a third PostgreSQL server.")
+    private Transport transport = Transport.RABBITMQ;
 
     @Option(
             names = "--messages",
@@ -87,6 +95,13 @@ public final class TortureCommand implements Callable<Integer> {
             converter = DurationText.class,
             description = "Pause between two faults; default ${DEFAULT-VALUE}.")
     private Duration faultEvery = Duration.ofSeconds(10);
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Sends transfers beyond --messages until each kind of fault has struck N times.")
+    private int rounds;
 
     @Option(
             names = "--longest-pause",
@@ -167,7 +182,9 @@ public final class TortureCommand implements Callable<Integer> {
     private List<String> bugs = List.of();
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new TortureCommand()).execute(arguments));
+        System.exit(new CommandLine(new TortureCommand())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
     }
 
     @Override
@@ -192,7 +209,17 @@ public final class TortureCommand implements Callable<Integer> {
             kinds();
             if (previous == null && faults.contains("rolling-upgrade"))
                 throw new IllegalArgumentException("the fault rolling-upgrade needs --previous");
-            bugs.forEach(SeededBugs::named);
+            if (transport == Transport.POSTGRES && (orders > 0 || nodes != 1 || previous != null))
+                throw new IllegalArgumentException("--orders, --nodes and --previous need --transport rabbitmq");
+            if (rounds < 0 || (rounds > 0 && (orders > 0 || seededBugs)))
+                throw new IllegalArgumentException(
+                        "--rounds must not be negative, and does not apply to --orders or --seeded-bugs");
+            for (var bug : bugs) {
+                var needed = SeededBugs.named(bug).transport();
+                if (needed != transport)
+                    throw new IllegalArgumentException("the defect " + bug + " needs --transport "
+                            + needed.name().toLowerCase(Locale.ROOT));
+            }
             settings(directory);
         } catch (IllegalArgumentException e) {
             throw new CommandLine.ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
@@ -201,7 +228,7 @@ public final class TortureCommand implements Callable<Integer> {
 
     private WorldSettings settings(Path place) {
         var classPath = previous == null ? "" : PreviousRelease.classPath(previous);
-        return new WorldSettings(place, nodes, producers, consumers, longestPause, classPath);
+        return new WorldSettings(place, nodes, producers, consumers, longestPause, classPath, transport);
     }
 
     private int order(World world, long chosen, Progress progress) throws Exception {
@@ -213,7 +240,9 @@ public final class TortureCommand implements Callable<Integer> {
 
     private int hunt(World world, long chosen, Progress progress) throws Exception {
         var chosenBugs = bugs.isEmpty()
-                ? SeededBugs.all()
+                ? SeededBugs.all().stream()
+                        .filter(bug -> bug.transport() == transport)
+                        .toList()
                 : bugs.stream().map(SeededBugs::named).toList();
         var hunt = new Hunt(world, chosen, progress);
         var found = new HuntReport(hunt.control(chosenBugs), hunt.each(chosenBugs));
@@ -225,7 +254,7 @@ public final class TortureCommand implements Callable<Integer> {
     private int torture(World world, long chosen, Progress progress) throws Exception {
         var load = new TorturePlan.Load(
                 messages, rate, Duration.ofMinutes(minutes), chosen, new TorturePlan.Troubles(1, deadly));
-        var plan = new TorturePlan(load, kinds(), faultEvery, Duration.ofSeconds(75), "");
+        var plan = new TorturePlan(load, kinds(), faultEvery, Duration.ofSeconds(75), "", rounds);
         world.begin(new Bank(""));
         progress.say("broker, databases and processes are running");
         var findings = new Run(world, plan, progress).run();

@@ -16,8 +16,14 @@ import java.util.random.RandomGenerator;
  * @param faultEvery time between the end of a fault and the next one
  * @param patience if nothing moves for this long, missing effects count as lost
  * @param bug planted defect; empty for none
+ * @param rounds the load continues until each kind of fault has struck this often; with 0, it ends with its messages
  */
-public record TorturePlan(Load load, List<Fault> faults, Duration faultEvery, Duration patience, String bug) {
+public record TorturePlan(
+        Load load, List<Fault> faults, Duration faultEvery, Duration patience, String bug, int rounds) {
+
+    public TorturePlan(Load load, List<Fault> faults, Duration faultEvery, Duration patience, String bug) {
+        this(load, faults, faultEvery, patience, bug, 0);
+    }
 
     public TorturePlan {
         faults = List.copyOf(faults);

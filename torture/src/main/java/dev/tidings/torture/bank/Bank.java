@@ -30,6 +30,11 @@ public record Bank(String bug) implements Population {
     }
 
     @Override
+    public String queueSchema(String script) {
+        return SeededBug.planting(bug).queueSchema().apply(script);
+    }
+
+    @Override
     public List<Settler> producers(WorldSettings settings) {
         return settlers(Producer.class, Producer.ROLE, settings.producers());
     }

@@ -4,8 +4,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.spi.Broker;
 import dev.tidings.torture.bug.SeededBug;
 import dev.tidings.torture.world.BoundQueue;
 import java.net.URI;
@@ -14,7 +16,7 @@ import java.util.List;
 /**
  * Start arguments of a process.
  *
- * @param broker address of the broker's proxy
+ * @param broker address of the broker's proxy; a JDBC URL for queues in PostgreSQL
  * @param database JDBC URL of the database's proxy, with user, password and search path
  * @param port HTTP port of a producer
  */
@@ -52,9 +54,19 @@ public record WorkerSettings(String name, URI broker, String database, int port)
 
     /** Returns a pool with the default settings. */
     HikariDataSource pool() {
+        return pool(database);
+    }
+
+    private static HikariDataSource pool(String url) {
         var pool = new HikariDataSource();
-        pool.setJdbcUrl(database);
+        pool.setJdbcUrl(url);
         return pool;
+    }
+
+    private Broker client() {
+        return "jdbc".equals(broker.getScheme())
+                ? PostgresBroker.of(pool(broker.toString()))
+                : RabbitBroker.builder(broker).connectionName(name).build();
     }
 
     /** Builds Tidings. Defects are planted only here. */
@@ -64,8 +76,7 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         System.out.println(name + " runs on " + Tidings.class.getResource("Tidings.class"));
         return Tidings.builder()
                 .source(SOURCE + role)
-                .broker(bug.ofBroker()
-                        .apply(RabbitBroker.builder(broker).connectionName(name).build()))
+                .broker(bug.ofBroker().apply(client()))
                 .format(CloudEventsJson.format())
                 .transactions(bug.ofTransactions().apply(store.transactions()))
                 .store(bug.ofStore().apply(store));

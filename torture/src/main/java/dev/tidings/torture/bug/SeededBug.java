@@ -1,6 +1,7 @@
 package dev.tidings.torture.bug;
 
 import dev.tidings.torture.bank.WorkerSettings;
+import dev.tidings.torture.world.Transport;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,6 +20,11 @@ public interface SeededBug {
     List<String> faults();
 
     DefectPatch planting();
+
+    /** Returns the transport on which the defect is planted. */
+    default Transport transport() {
+        return Transport.RABBITMQ;
+    }
 
     /** Returns the name for {@code --bugs}. */
     default String word() {

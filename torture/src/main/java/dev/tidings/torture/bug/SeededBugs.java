@@ -14,7 +14,8 @@ public final class SeededBugs {
                         OutboxBug.values(),
                         DeliveryBug.values(),
                         InboxBug.values(),
-                        UnhandledBug.values())
+                        UnhandledBug.values(),
+                        QueueBug.values())
                 .flatMap(Stream::of)
                 .toList();
     }

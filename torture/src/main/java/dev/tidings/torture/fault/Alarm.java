@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** The broker accepts no messages, because it reports a lack of memory or disk space. */
-record Alarm(String kind, String command, String low, String normal) implements Fault {
+record Alarm(String kind, String command, String low, String normal) implements RabbitFault {
 
     private static final Duration RINGS = Duration.ofSeconds(6);
 

@@ -1,7 +1,7 @@
 package dev.tidings.torture.fault;
 
 import dev.tidings.torture.proxy.Direction;
-import dev.tidings.torture.proxy.Protocol;
+import dev.tidings.torture.world.WorkerProcess;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -18,7 +18,7 @@ record CutFrozenLine() implements Fault {
 
     @Override
     public ActiveFault strike(World world, RandomGenerator random) {
-        var line = Lines.of(world.workers(), Protocol.AMQP, random);
+        var line = Lines.of(world.workers(), WorkerProcess::toBroker, random);
         line.freeze(Direction.TO_SERVER);
         return new ActiveFault(line.name(), PAST_THE_CONFIRM_TIMEOUT, () -> {
             line.reset();

@@ -18,7 +18,7 @@ record Duplicate() implements Fault {
     @Override
     public ActiveFault strike(World world, RandomGenerator random) throws Exception {
         var queue = world.targets().duplicated();
-        int copies = world.brokers().duplicate(queue, MOST);
+        int copies = world.queues().duplicate(queue, MOST);
         return ActiveFault.passing(copies + " messages of " + queue.queue());
     }
 }

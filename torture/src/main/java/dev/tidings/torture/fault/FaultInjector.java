@@ -32,7 +32,7 @@ public final class FaultInjector {
     private final List<PastFault> struck = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final CountDownLatch ending = new CountDownLatch(1);
-    private @Nullable Thread thread; // start() and end() have one caller
+    private volatile @Nullable Thread thread;
 
     /** @param teller receives a line about each fault */
     public FaultInjector(World world, List<Fault> kinds, Duration every, long seed, Consumer<String> teller) {
@@ -61,6 +61,17 @@ public final class FaultInjector {
     /** Returns the faults that could not be caused or repaired. */
     public List<String> failures() {
         return List.copyOf(failures);
+    }
+
+    /** Returns whether each kind has had this many turns. */
+    public boolean hasCompleted(int rounds) {
+        return struck.size() + failures.size() >= (long) rounds * kinds.size();
+    }
+
+    /** Asks for the end if these rounds are complete. Returns whether the last fault is repaired. Does not wait. */
+    public boolean endAfter(int rounds) {
+        if (hasCompleted(rounds)) ending.countDown();
+        return thread == null || !thread.isAlive();
     }
 
     private void strikeUntilEnd() {

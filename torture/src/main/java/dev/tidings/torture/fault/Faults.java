@@ -52,7 +52,17 @@ public final class Faults {
             new RollingUpgrade(),
             new Obstruct(Obstacle.Kind.SLOW),
             new Obstruct(Obstacle.Kind.HANGING),
-            new Obstruct(Obstacle.Kind.FAILING));
+            new Obstruct(Obstacle.Kind.FAILING),
+            new OnQueueDatabase("kill-queues", new KillDatabase()),
+            new OnQueueDatabase("pause-queues", new PauseDatabase()),
+            new OnQueueDatabase("dump-queues", new HoldDump()),
+            new OnQueueDatabase("switchover-queues", new Switchover()),
+            new LaggingQueues(),
+            new SilentQueues(),
+            new SwallowedAnswer(DroppableAnswer.ROW_OF_MESSAGE),
+            new RevokeTableRight("revoke-publish", "insert on message"),
+            new RevokeTableRight("revoke-ack", "delete on message"),
+            new DiskFull());
 
     private Faults() {}
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Limits a queue to a few messages. The broker refuses some messages of a burst and accepts later ones. */
-record FullQueue() implements Fault {
+record FullQueue() implements RabbitFault {
 
     private static final Duration FULL = Duration.ofSeconds(4);
 

@@ -1,11 +1,11 @@
 package dev.tidings.torture.fault;
 
+import dev.tidings.torture.process.DatabaseProcess;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /** Simulates a dump of the database: a snapshot stays open, and locks keep all tables from being dropped. */
-record HoldDump() implements Fault {
+record HoldDump() implements DatabaseFault {
 
     private static final Duration OPEN = Duration.ofSeconds(15);
 
@@ -15,9 +15,8 @@ record HoldDump() implements Fault {
     }
 
     @Override
-    public ActiveFault strike(World world, RandomGenerator random) throws Exception {
-        var side = Side.any(random);
-        var dump = side.database(world.databases()).beginDump();
-        return new ActiveFault("database of the " + side.word() + "s", OPEN, dump::close);
+    public ActiveFault strike(World world, DatabaseProcess database, String target) throws Exception {
+        var dump = database.beginDump();
+        return new ActiveFault(target, OPEN, dump::close);
     }
 }

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** SIGKILL to nodes of the broker. */
-record KillBroker(Which which) implements Fault {
+record KillBroker(Which which) implements RabbitFault {
 
     private static final Duration DOWN = Duration.ofSeconds(1);
 
@@ -33,7 +33,8 @@ record KillBroker(Which which) implements Fault {
 
     @Override
     public boolean fits(World world) {
-        return which == Which.LEADER || world.brokers().nodes().size() > 1;
+        return RabbitFault.super.fits(world)
+                && (which == Which.LEADER || world.brokers().nodes().size() > 1);
     }
 
     @Override

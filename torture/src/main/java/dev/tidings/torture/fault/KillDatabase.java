@@ -1,11 +1,11 @@
 package dev.tidings.torture.fault;
 
+import dev.tidings.torture.process.DatabaseProcess;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /** SIGKILL to all processes of PostgreSQL. */
-record KillDatabase() implements Fault {
+record KillDatabase() implements DatabaseFault {
 
     private static final Duration DOWN = Duration.ofSeconds(1);
 
@@ -15,10 +15,8 @@ record KillDatabase() implements Fault {
     }
 
     @Override
-    public ActiveFault strike(World world, RandomGenerator random) throws Exception {
-        var side = Side.any(random);
-        var database = side.database(world.databases());
+    public ActiveFault strike(World world, DatabaseProcess database, String target) throws Exception {
         database.kill();
-        return new ActiveFault("database of the " + side.word() + "s", DOWN, database::start);
+        return new ActiveFault(target, DOWN, database::start);
     }
 }

@@ -1,12 +1,13 @@
 package dev.tidings.torture.fault;
 
 import dev.tidings.torture.proxy.FaultProxy;
-import dev.tidings.torture.proxy.Protocol;
+import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.WorkerProcess;
 import dev.tidings.torture.world.World;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -15,21 +16,22 @@ final class Lines {
 
     private Lines() {}
 
+    /** With queues in PostgreSQL, chooses a line to them, so that one round tests the adapter with each fault. */
     static FaultProxy any(World world, RandomGenerator random) {
+        if (world.uses(Transport.POSTGRES)) return of(world.workers(), WorkerProcess::toBroker, random);
         var all = world.proxies();
         return all.get(random.nextInt(all.size()));
     }
 
-    static FaultProxy of(List<WorkerProcess> workers, Protocol protocol, RandomGenerator random) {
-        return inTurn(workers, protocol, random).getFirst();
+    static FaultProxy of(
+            List<WorkerProcess> workers, Function<WorkerProcess, FaultProxy> line, RandomGenerator random) {
+        return inTurn(workers, line, random).getFirst();
     }
 
-    /** Returns all that have this protocol, beginning with a random one. */
-    static List<FaultProxy> inTurn(List<WorkerProcess> workers, Protocol protocol, RandomGenerator random) {
-        var fitting = workers.stream()
-                .flatMap(worker -> worker.proxies().stream())
-                .filter(proxy -> proxy.protocol() == protocol)
-                .collect(Collectors.toCollection(ArrayList::new));
+    /** Returns this line of each process, beginning with a random one. */
+    static List<FaultProxy> inTurn(
+            List<WorkerProcess> workers, Function<WorkerProcess, FaultProxy> line, RandomGenerator random) {
+        var fitting = workers.stream().map(line).collect(Collectors.toCollection(ArrayList::new));
         Collections.rotate(fitting, -random.nextInt(fitting.size()));
         return fitting;
     }

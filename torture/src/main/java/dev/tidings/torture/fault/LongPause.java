@@ -4,13 +4,14 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.torture.bank.Consumer;
 import dev.tidings.torture.bank.Queues;
 import dev.tidings.torture.bank.WorkerSettings;
+import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * An ordered queue stays paused through three deployments with changing concurrency. Meanwhile, the broker drops each
+ * An ordered queue stays paused through three deployments with changing concurrency. Meanwhile, RabbitMQ drops each
  * message that it gets back for the third time.
  */
 record LongPause() implements BankFault {
@@ -33,14 +34,14 @@ record LongPause() implements BankFault {
                 .pauses();
         pauses.pause(queue.queue(), kind());
         Thread.sleep(UNTIL_ALL_HAVE_PAUSED);
-        world.brokers().setPolicy(queue, "{\"delivery-limit\":2}");
+        if (world.uses(Transport.RABBITMQ)) world.brokers().setPolicy(queue, "{\"delivery-limit\":2}");
         for (var options : DEPLOYMENTS)
             for (var consumer : world.consumers()) {
                 consumer.redeploy(options);
                 Thread.sleep(UNTIL_SUBSCRIBED);
             }
         return new ActiveFault(queue.queue(), Duration.ZERO, () -> {
-            world.brokers().clearPolicy(queue);
+            if (world.uses(Transport.RABBITMQ)) world.brokers().clearPolicy(queue);
             pauses.resume(queue.queue());
         });
     }

@@ -4,7 +4,7 @@ import dev.tidings.torture.world.World;
 import java.util.random.RandomGenerator;
 
 /** Moves the leader of a queue to another node. Its consumers move too, or are cancelled. */
-record MoveLeader() implements Fault {
+record MoveLeader() implements RabbitFault {
 
     @Override
     public String kind() {
@@ -13,7 +13,7 @@ record MoveLeader() implements Fault {
 
     @Override
     public boolean fits(World world) {
-        return world.brokers().nodes().size() > 1;
+        return RabbitFault.super.fits(world) && world.brokers().nodes().size() > 1;
     }
 
     @Override

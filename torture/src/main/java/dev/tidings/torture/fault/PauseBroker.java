@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** SIGSTOP to a node of the broker: connections stay open, but no confirms arrive. */
-record PauseBroker() implements Fault {
+record PauseBroker() implements RabbitFault {
 
     private static final Duration STOPPED = Duration.ofSeconds(7);
 

@@ -1,11 +1,11 @@
 package dev.tidings.torture.fault;
 
+import dev.tidings.torture.process.DatabaseProcess;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /** SIGSTOP to all processes of PostgreSQL: connections stay open without answers. Leases expire meanwhile. */
-record PauseDatabase() implements Fault {
+record PauseDatabase() implements DatabaseFault {
 
     private static final Duration STOPPED = Duration.ofSeconds(8);
 
@@ -15,10 +15,8 @@ record PauseDatabase() implements Fault {
     }
 
     @Override
-    public ActiveFault strike(World world, RandomGenerator random) throws Exception {
-        var side = Side.any(random);
-        var database = side.database(world.databases());
+    public ActiveFault strike(World world, DatabaseProcess database, String target) throws Exception {
         database.pause();
-        return new ActiveFault("database of the " + side.word() + "s", STOPPED, database::goOn);
+        return new ActiveFault(target, STOPPED, database::goOn);
     }
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Revokes one permission of the services for a while: to declare a queue, publish to an exchange or read a queue. */
-record RevokeRight() implements Fault {
+record RevokeRight() implements RabbitFault {
 
     private static final Duration REVOKED = Duration.ofSeconds(8);
     private static final String EVERYTHING = ".*";

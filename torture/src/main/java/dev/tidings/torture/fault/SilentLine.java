@@ -1,6 +1,6 @@
 package dev.tidings.torture.fault;
 
-import dev.tidings.torture.proxy.Protocol;
+import dev.tidings.torture.world.WorkerProcess;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -20,7 +20,7 @@ record SilentLine() implements Fault {
 
     @Override
     public ActiveFault strike(World world, RandomGenerator random) {
-        var line = Lines.of(world.workers(), Protocol.POSTGRES, random);
+        var line = Lines.of(world.workers(), WorkerProcess::toDatabase, random);
         line.silence();
         return new ActiveFault(line.name(), PAST_THE_TIMEOUTS, line::reset);
     }

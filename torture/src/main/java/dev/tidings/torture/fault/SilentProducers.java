@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.torture.bank.Producer;
 import dev.tidings.torture.process.DatabaseProcess;
-import dev.tidings.torture.proxy.Protocol;
 import dev.tidings.torture.world.World;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -36,8 +35,7 @@ record SilentProducers() implements BankFault {
             await().atMost(Duration.ofMinutes(2))
                     .during(Duration.ofSeconds(1))
                     .until(() -> isIdle(world.databases().producers()));
-            for (var producer : world.producers())
-                producer.proxy(Protocol.POSTGRES).silence();
+            for (var producer : world.producers()) producer.toDatabase().silence();
             Thread.sleep(UNTIL_THE_POOL_TESTS);
         } finally {
             quiet.end();

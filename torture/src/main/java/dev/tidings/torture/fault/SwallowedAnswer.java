@@ -2,14 +2,15 @@ package dev.tidings.torture.fault;
 
 import dev.tidings.torture.proxy.DroppableAnswer;
 import dev.tidings.torture.proxy.FaultProxy;
-import dev.tidings.torture.proxy.Protocol;
+import dev.tidings.torture.world.Transport;
+import dev.tidings.torture.world.WorkerProcess;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Drops one answer: a confirm, an ack, or the answer to a COMMIT. */
+/** Drops one answer: a confirm, an ack, a delivery, or the answer to a COMMIT. */
 record SwallowedAnswer(DroppableAnswer prey) implements Fault {
 
     private static final Duration LONGEST_HUNT = Duration.ofSeconds(3);
@@ -17,10 +18,16 @@ record SwallowedAnswer(DroppableAnswer prey) implements Fault {
     @Override
     public String kind() {
         return switch (prey) {
-            case CONFIRM -> "lost-confirm";
-            case ACK_OF_CONSUMER -> "lost-ack";
+            case CONFIRM, ROW_OF_PUBLISH -> "lost-confirm";
+            case ACK_OF_CONSUMER, STATEMENT_WITH_ACKS -> "lost-ack";
+            case ROW_OF_MESSAGE -> "lost-delivery";
             case COMMIT_ANSWER -> "lost-commit";
         };
+    }
+
+    @Override
+    public boolean fits(World world) {
+        return prey != DroppableAnswer.ROW_OF_MESSAGE || world.uses(Transport.POSTGRES);
     }
 
     @Override
@@ -31,7 +38,8 @@ record SwallowedAnswer(DroppableAnswer prey) implements Fault {
     /** Tries one line after another, because a process that stands by gets no such answers. */
     ActiveFault strike(List<FaultProxy> lines) throws InterruptedException {
         for (var line : lines) {
-            boolean caught = line.swallow(prey).await(LONGEST_HUNT.toMillis(), TimeUnit.MILLISECONDS);
+            boolean caught =
+                    line.swallow(prey.in(line.protocol())).await(LONGEST_HUNT.toMillis(), TimeUnit.MILLISECONDS);
             line.spare();
             if (caught) return ActiveFault.passing(line.name());
         }
@@ -40,9 +48,10 @@ record SwallowedAnswer(DroppableAnswer prey) implements Fault {
 
     private List<FaultProxy> lines(World world, RandomGenerator random) {
         return switch (prey) {
-            case CONFIRM -> Lines.inTurn(world.workers(), Protocol.AMQP, random);
-            case ACK_OF_CONSUMER -> Lines.inTurn(world.consumers(), Protocol.AMQP, random);
-            case COMMIT_ANSWER -> Lines.inTurn(world.workers(), Protocol.POSTGRES, random);
+            case CONFIRM, ROW_OF_PUBLISH -> Lines.inTurn(world.workers(), WorkerProcess::toBroker, random);
+            case ACK_OF_CONSUMER, STATEMENT_WITH_ACKS, ROW_OF_MESSAGE ->
+                Lines.inTurn(world.consumers(), WorkerProcess::toBroker, random);
+            case COMMIT_ANSWER -> Lines.inTurn(world.workers(), WorkerProcess::toDatabase, random);
         };
     }
 }

@@ -22,7 +22,7 @@ record Unbind() implements Fault {
     @Override
     public ActiveFault strike(World world, RandomGenerator random) throws Exception {
         var queue = world.targets().unbound();
-        world.brokers().bind(queue, false);
-        return new ActiveFault(queue.queue(), UNBOUND, () -> world.brokers().bind(queue, true));
+        world.queues().bind(queue, false);
+        return new ActiveFault(queue.queue(), UNBOUND, () -> world.queues().bind(queue, true));
     }
 }

@@ -3,6 +3,7 @@ package dev.tidings.torture.proxy;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /** An answer that the proxy can drop. */
 public enum DroppableAnswer {
@@ -26,8 +27,33 @@ public enum DroppableAnswer {
         boolean is(byte[] piece) {
             return piece[0] == 'C' && Arrays.equals(COMMIT, Arrays.copyOfRange(piece, 5, piece.length));
         }
+    },
+    /** The queues in PostgreSQL have the message, but the publisher gets no answer. Only this row has three columns. */
+    ROW_OF_PUBLISH(Direction.TO_CLIENT, true) {
+        @Override
+        boolean is(byte[] piece) {
+            return isRow(piece, 3);
+        }
+    },
+    /** The queues in PostgreSQL do not get a statement that settles messages. Only it has a list of ids as text. */
+    STATEMENT_WITH_ACKS(Direction.TO_SERVER, true) {
+        @Override
+        boolean is(byte[] piece) {
+            return IDS.matcher(new String(piece, US_ASCII)).find();
+        }
+    },
+    /** A consumer has taken a message from the queues in PostgreSQL, but does not get it. */
+    ROW_OF_MESSAGE(Direction.TO_CLIENT, true) {
+        @Override
+        boolean is(byte[] piece) {
+            return isRow(piece, 4) && piece.length > SHORTEST_MESSAGE;
+        }
     };
 
+    /** The row of a queue's depth has four columns too, but fewer bytes. */
+    private static final int SHORTEST_MESSAGE = 200;
+
+    private static final Pattern IDS = Pattern.compile("\\{\\d[\\d,]*}");
     private static final int BASIC = 60;
     private static final int ACK = 80;
     private static final byte[] COMMIT = "COMMIT\0".getBytes(US_ASCII);
@@ -42,6 +68,13 @@ public enum DroppableAnswer {
 
     abstract boolean is(byte[] piece);
 
+    /** Returns the equivalent of this answer in a protocol. */
+    public DroppableAnswer in(Protocol protocol) {
+        if (protocol == Protocol.AMQP) return this;
+        if (this == CONFIRM) return ROW_OF_PUBLISH;
+        return this == ACK_OF_CONSUMER ? STATEMENT_WITH_ACKS : this;
+    }
+
     Direction direction() {
         return direction;
     }
@@ -49,6 +82,11 @@ public enum DroppableAnswer {
     /** Returns whether the connection ends too. Otherwise the other side would never notice. */
     boolean cuts() {
         return cuts;
+    }
+
+    /** Checks a DataRow. After five bytes of header, it has 16 bits for the number of columns. */
+    private static boolean isRow(byte[] message, int columns) {
+        return message[0] == 'D' && message[5] == 0 && message[6] == columns;
     }
 
     /** Checks a frame of type 1. After seven bytes of header, it has 16 bits each for class and method. */

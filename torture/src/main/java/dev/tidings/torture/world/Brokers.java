@@ -6,6 +6,8 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.testkit.rabbit.RabbitCluster;
 import dev.tidings.testkit.rabbit.RabbitNode;
+import dev.tidings.torture.proxy.FaultProxy;
+import dev.tidings.torture.proxy.Protocol;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
 /** The broker nodes, with the actions of an operator. Thread-safe. */
-public final class Brokers implements AutoCloseable {
+public final class Brokers implements QueueServer {
 
     private final RabbitCluster cluster;
 
@@ -35,7 +37,22 @@ public final class Brokers implements AutoCloseable {
         return nodes().size() == 1 ? nodes().getFirst() : cluster.leader(queue.queue());
     }
 
-    /** Binds or unbinds a queue. Messages for an unbound queue cannot be routed. */
+    @Override
+    public FaultProxy proxy(String name, int process) throws IOException {
+        return new FaultProxy(name, nodes().get(process % nodes().size())::port, Protocol.AMQP);
+    }
+
+    @Override
+    public URI uriThrough(FaultProxy proxy) {
+        return URI.create("amqp://guest:guest@127.0.0.1:" + proxy.port());
+    }
+
+    @Override
+    public Witness witness(BoundQueue queue) throws IOException {
+        return AmqpWitness.of(uri(), queue);
+    }
+
+    @Override
     public void bind(BoundQueue queue, boolean bound) throws IOException, TimeoutException {
         perform(channel -> {
             if (bound) channel.queueBind(queue.queue(), queue.exchange(), queue.routingKey());
@@ -63,7 +80,8 @@ public final class Brokers implements AutoCloseable {
         nodes().getFirst().ctl("clear_policy", queue.queue());
     }
 
-    boolean hasAllQueues(List<String> queues) {
+    @Override
+    public boolean hasAllQueues(List<String> queues) {
         try {
             perform(channel -> {
                 for (var queue : queues) channel.queueDeclarePassive(queue);
@@ -74,13 +92,14 @@ public final class Brokers implements AutoCloseable {
         }
     }
 
-    void deleteQueues(List<String> queues) throws IOException, TimeoutException {
+    @Override
+    public void prepare(Population population) throws IOException, TimeoutException {
         perform(channel -> {
-            for (var queue : queues) channel.queueDelete(queue);
+            for (var queue : population.targets().all()) channel.queueDelete(queue);
         });
     }
 
-    /** Returns the number of messages in each queue, unsettled ones included. */
+    @Override
     public Map<String, Long> depths() {
         var depths = new TreeMap<String, Long>();
         nodes().getFirst().ctl("list_queues", "name", "messages").lines().forEach(line -> {
@@ -90,7 +109,7 @@ public final class Brokers implements AutoCloseable {
         return depths;
     }
 
-    /** Publishes copies of the next messages to the end of the queue, and returns their number. */
+    @Override
     public int duplicate(BoundQueue queue, int most) throws IOException, TimeoutException, InterruptedException {
         try (var connection = connect()) {
             return Copies.publish(connection.createChannel(), queue.queue(), most);

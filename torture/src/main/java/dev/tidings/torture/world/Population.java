@@ -14,6 +14,11 @@ public interface Population {
     /** Resets the databases to their initial state. */
     void prepare(Databases databases) throws SQLException;
 
+    /** Returns the SQL that creates the queues in PostgreSQL, with the changes of a planted defect. */
+    default String queueSchema(String script) {
+        return script;
+    }
+
     List<Settler> producers(WorldSettings settings);
 
     List<Settler> consumers(WorldSettings settings);

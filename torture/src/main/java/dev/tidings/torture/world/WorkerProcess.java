@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.torture.process.KillableProcess;
 import dev.tidings.torture.proxy.FaultProxy;
-import dev.tidings.torture.proxy.Protocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +13,8 @@ public final class WorkerProcess implements AutoCloseable {
 
     private final String name;
     private final int port;
-    private final List<FaultProxy> proxies;
+    private final FaultProxy toBroker;
+    private final FaultProxy toDatabase;
     private final KillableProcess process;
     private List<String> options = List.of(); // guarded by this
     private boolean wanted; // guarded by this
@@ -22,10 +22,11 @@ public final class WorkerProcess implements AutoCloseable {
     private int deaths; // guarded by this
 
     /** @param port HTTP port; 0 if it has none */
-    WorkerProcess(String name, int port, List<FaultProxy> proxies, KillableProcess process) {
+    WorkerProcess(String name, int port, FaultProxy toBroker, FaultProxy toDatabase, KillableProcess process) {
         this.name = name;
         this.port = port;
-        this.proxies = List.copyOf(proxies);
+        this.toBroker = toBroker;
+        this.toDatabase = toDatabase;
         this.process = process;
     }
 
@@ -38,8 +39,12 @@ public final class WorkerProcess implements AutoCloseable {
         return port;
     }
 
-    public List<FaultProxy> proxies() {
-        return proxies;
+    public FaultProxy toBroker() {
+        return toBroker;
+    }
+
+    public FaultProxy toDatabase() {
+        return toDatabase;
     }
 
     public synchronized void start() throws IOException {
@@ -52,7 +57,6 @@ public final class WorkerProcess implements AutoCloseable {
      * reached the broker.
      */
     public void redeploy(List<String> options) throws IOException, InterruptedException {
-        var toBroker = proxy(Protocol.AMQP);
         var soon = await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(50));
         stop();
         soon.until(() -> !toBroker.hasConnections());
@@ -61,13 +65,6 @@ public final class WorkerProcess implements AutoCloseable {
             start();
         }
         soon.until(toBroker::hasConnections);
-    }
-
-    public FaultProxy proxy(Protocol protocol) {
-        return proxies.stream()
-                .filter(proxy -> proxy.protocol() == protocol)
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Sends SIGKILL. The process stays down until {@link #start}. */

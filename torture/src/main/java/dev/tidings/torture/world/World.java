@@ -9,13 +9,11 @@ import dev.tidings.torture.process.KillableProcess;
 import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
 import java.io.IOException;
-import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +28,7 @@ public final class World implements AutoCloseable {
     private static final Duration UNTIL_QUEUES_ARE_SETTLED = Duration.ofSeconds(4);
 
     private final WorldSettings settings;
-    private final Brokers brokers;
+    private final QueueServer queues;
     private final Databases databases;
     private final List<FaultProxy> proxies = new ArrayList<>();
     private final List<WorkerProcess> producers = new ArrayList<>();
@@ -38,9 +36,9 @@ public final class World implements AutoCloseable {
     private final Traffic traffic = new Traffic();
     private @Nullable Population population;
 
-    private World(WorldSettings settings, Brokers brokers, Databases databases) {
+    private World(WorldSettings settings, QueueServer queues, Databases databases) {
         this.settings = settings;
-        this.brokers = brokers;
+        this.queues = queues;
         this.databases = databases;
     }
 
@@ -51,15 +49,33 @@ public final class World implements AutoCloseable {
         var consumers = new DatabaseProcess(logs.resolve("consumers"), FreePort.take(), logs, "database-2");
         producers.start();
         consumers.start();
-        return new World(settings, new Brokers(settings.nodes()), new Databases(producers, consumers));
+        QueueServer queues = switch (settings.transport()) {
+            case RABBITMQ -> new Brokers(settings.nodes());
+            case POSTGRES -> new QueueDatabase(logs);
+        };
+        return new World(settings, queues, new Databases(producers, consumers));
     }
 
     public WorldSettings settings() {
         return settings;
     }
 
+    public boolean uses(Transport transport) {
+        return settings.transport() == transport;
+    }
+
+    public QueueServer queues() {
+        return queues;
+    }
+
+    /** Requires the transport RabbitMQ. */
     public Brokers brokers() {
-        return brokers;
+        return (Brokers) queues;
+    }
+
+    /** Requires the transport PostgreSQL. */
+    public QueueDatabase queueDatabase() {
+        return (QueueDatabase) queues;
     }
 
     public Databases databases() {
@@ -95,13 +111,13 @@ public final class World implements AutoCloseable {
     public void begin(Population population) throws IOException, SQLException, TimeoutException {
         end();
         this.population = population;
-        brokers.deleteQueues(targets().all());
+        queues.prepare(population);
         population.prepare(databases);
         for (var settler : population.producers(settings)) producers.add(worker(settler, databases.producers()));
         for (var settler : population.consumers(settings)) consumers.add(worker(settler, databases.consumers()));
         for (var worker : workers()) worker.start();
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> brokers.hasAllQueues(targets().all()));
+                .until(() -> queues.hasAllQueues(targets().all()));
         long created = System.nanoTime();
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> System.nanoTime() - created > UNTIL_QUEUES_ARE_SETTLED.toNanos());
@@ -109,20 +125,17 @@ public final class World implements AutoCloseable {
 
     private WorkerProcess worker(Population.Settler settler, DatabaseProcess database) throws IOException {
         var name = settler.name();
-        var node = brokers.nodes()
-                .get((producers.size() + consumers.size()) % brokers.nodes().size());
-        var toBroker = proxy(name + " → broker", node::port, Protocol.AMQP);
-        var toDatabase = proxy(name + " → database", database::port, Protocol.POSTGRES);
-        var uri = URI.create("amqp://guest:guest@127.0.0.1:" + toBroker.port());
+        var toBroker = keep(queues.proxy(name + " → broker", workers().size()));
+        var toDatabase = keep(new FaultProxy(name + " → database", database::port, Protocol.POSTGRES));
+        var uri = queues.uriThrough(toBroker);
         int port = settler.listens() ? FreePort.take() : 0;
         var launch = settler.home().launch(new Population.Surroundings(uri, database, toDatabase.port()), port);
         var process = new KillableProcess(
                 name, settings.directory(), launch.environment(), launch.words().toArray(String[]::new));
-        return new WorkerProcess(name, port, List.of(toBroker, toDatabase), process);
+        return new WorkerProcess(name, port, toBroker, toDatabase, process);
     }
 
-    private FaultProxy proxy(String name, IntSupplier target, Protocol protocol) throws IOException {
-        var proxy = new FaultProxy(name, target, protocol);
+    private FaultProxy keep(FaultProxy proxy) {
         proxies.add(proxy);
         return proxy;
     }
@@ -153,7 +166,7 @@ public final class World implements AutoCloseable {
     @Override
     public void close() throws IOException {
         end();
-        brokers.close();
+        queues.close();
         databases.close();
     }
 }

@@ -13,10 +13,16 @@ import java.time.Duration;
  * @param previous the class path of an earlier release; empty for none
  */
 public record WorldSettings(
-        Path directory, int nodes, int producers, int consumers, Duration longestPause, String previous) {
+        Path directory,
+        int nodes,
+        int producers,
+        int consumers,
+        Duration longestPause,
+        String previous,
+        Transport transport) {
 
     public WorldSettings(Path directory, int nodes, int producers, int consumers, Duration longestPause) {
-        this(directory, nodes, producers, consumers, longestPause, "");
+        this(directory, nodes, producers, consumers, longestPause, "", Transport.RABBITMQ);
     }
 
     public WorldSettings {

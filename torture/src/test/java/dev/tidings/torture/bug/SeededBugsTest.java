@@ -3,6 +3,7 @@ package dev.tidings.torture.bug;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.postgres.Migrations;
+import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import dev.tidings.torture.fault.Faults;
@@ -22,6 +23,8 @@ class SeededBugsTest {
     void each_defect_finds_the_code_it_changes(SeededBug bug) {
         var planting = bug.planting();
         assertThat(planting.schema().apply(Migrations.script("producer"))).contains("create table outbox");
+        assertThat(planting.queueSchema().apply(PostgresBroker.script(PostgresBroker.DEFAULT_SCHEMA)))
+                .contains("create table tidings_broker.message");
         assertThat(planting.ofStore().apply(InMemoryStore.create())).isNotNull();
         assertThat(planting.ofBroker().apply(InMemoryBroker.create().connect())).isNotNull();
     }

@@ -58,6 +58,21 @@ class FaultProxyTest {
     }
 
     @Test
+    void a_statement_without_acks_passes_and_one_with_acks_ends_the_connection() throws Exception {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var proxy = new FaultProxy("test", server.getLocalPort(), Protocol.POSTGRES);
+                var client = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
+                var accepted = server.accept()) {
+            var caught = proxy.swallow(DroppableAnswer.ACK_OF_CONSUMER.in(Protocol.POSTGRES));
+            client.getOutputStream().write(new byte[] {'{', '}'});
+            assertThat(accepted.getInputStream().readNBytes(2)).hasSize(2);
+            client.getOutputStream().write(new byte[] {'{', '7', ',', '8', '}'});
+            assertThat(accepted.getInputStream().read()).isEqualTo(-1);
+            assertThat(caught.getCount()).isZero();
+        }
+    }
+
+    @Test
     void a_frozen_line_loses_nothing() throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var proxy = new FaultProxy("test", server.getLocalPort(), Protocol.POSTGRES);

@@ -1,8 +1,7 @@
-package dev.tidings.torture;
+package dev.tidings.torture.world;
 
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.tidings.torture.bank.Queues;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -12,34 +11,34 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A plain AMQP subscriber that counts transfers that are published more than once. */
-final class Witness implements AutoCloseable {
+final class AmqpWitness implements Witness {
 
     private final Connection connection;
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
     private final AtomicInteger repeated = new AtomicInteger();
 
-    private Witness(Connection connection) {
+    private AmqpWitness(Connection connection) {
         this.connection = connection;
     }
 
     /** Subscribes. The witness sees every message that is published after the return. */
-    static Witness of(URI broker) throws IOException {
+    static AmqpWitness of(URI broker, BoundQueue watched) throws IOException {
         try {
             var factory = new ConnectionFactory();
             factory.setUri(broker);
             factory.setAutomaticRecoveryEnabled(false);
-            var witness = new Witness(factory.newConnection("witness"));
-            witness.watch();
+            var witness = new AmqpWitness(factory.newConnection("witness"));
+            witness.watch(watched);
             return witness;
         } catch (GeneralSecurityException | TimeoutException e) {
             throw new IOException("the witness cannot watch", e);
         }
     }
 
-    private void watch() throws IOException {
+    private void watch(BoundQueue watched) throws IOException {
         var channel = connection.createChannel();
         var queue = channel.queueDeclare().getQueue(); // deleted with the connection
-        channel.queueBind(queue, Queues.BOOKING.exchange(), Queues.BOOKING.routingKey());
+        channel.queueBind(queue, watched.exchange(), watched.routingKey());
         channel.basicConsume(
                 queue,
                 true,
@@ -49,7 +48,8 @@ final class Witness implements AutoCloseable {
                 tag -> {});
     }
 
-    int repeated() {
+    @Override
+    public long repeated() {
         return repeated.get();
     }
 

@@ -1,0 +1,28 @@
+package dev.tidings.torture.fault;
+
+import dev.tidings.torture.world.World;
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+
+/** The database of the queues answers each publish with the error of a full disk. */
+record DiskFull() implements QueueDatabaseFault {
+
+    private static final Duration FULL = Duration.ofSeconds(6);
+
+    @Override
+    public String kind() {
+        return "disk-full";
+    }
+
+    @Override
+    public boolean refusesMessages() {
+        return true;
+    }
+
+    @Override
+    public ActiveFault strike(World world, RandomGenerator random) throws Exception {
+        var queues = world.queueDatabase();
+        queues.refusePublishes();
+        return new ActiveFault("database of the queues", FULL, queues::acceptPublishes);
+    }
+}
