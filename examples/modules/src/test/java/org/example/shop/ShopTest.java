@@ -57,10 +57,10 @@ class ShopTest {
     @Tag("move")
     void waiting_messages_take_effect_once_after_a_move_to_rabbitmq(@TempDir Path data) {
         try (var shop = start()) {
-            shop.getBean(Tidings.class).pauses().pause("billing.commands", "to let messages wait");
-            awaitRows("select consumers::text from tidings_broker.depths('{billing.commands}')", "0");
+            shop.getBean(Tidings.class).pauses().pause("billing.commands.queue", "to let messages wait");
+            awaitRows("select consumers::text from tidings_broker.depths('{billing.commands.queue}')", "0");
             for (var id : List.of("a", "b", "c")) shop.getBean(Orders.class).place(id, 500);
-            awaitRows("select waiting::text from tidings_broker.depths('{billing.commands}')", "3");
+            awaitRows("select waiting::text from tidings_broker.depths('{billing.commands.queue}')", "3");
             shop.getBean(Orders.class).place("d", 500); // under way at the stop
         }
 
@@ -76,7 +76,7 @@ class ShopTest {
             }
 
             try (var shop = start("--tidings.broker.type=rabbitmq", "--tidings.broker.uri=" + uri)) {
-                shop.getBean(Tidings.class).pauses().resume("billing.commands");
+                shop.getBean(Tidings.class).pauses().resume("billing.commands.queue");
 
                 awaitRows("select distinct status from purchase", "confirmed");
                 awaitRows("select purchase from charge order by 1", "a", "b", "c", "d");

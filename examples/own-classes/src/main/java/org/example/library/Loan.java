@@ -1,6 +1,7 @@
 package org.example.library;
 
 import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
 import java.util.Date;
 import org.example.events.BookLent;
 import org.jspecify.annotations.Nullable;

@@ -23,7 +23,7 @@ public class Billing {
 
     @Bean
     Subscription billingCommands(JdbcClient jdbc) {
-        return Subscription.of("billing.commands").answer(Charge.class, (message, tx) -> {
+        return Subscription.of("billing.commands.queue").answer(Charge.class, (message, tx) -> {
             var charge = message.data();
             if (charge.cents() > LIMIT_CENTS) return new Charged(false);
             jdbc.sql("insert into charge values (?, ?)")

@@ -27,7 +27,7 @@ public class Stock {
 
     @Bean
     Subscription stockCommands(JdbcClient jdbc) {
-        return Subscription.of("stock.commands")
+        return Subscription.of("stock.commands.queue")
                 .answer(Reserve.class, (message, tx) -> {
                     jdbc.sql("insert into reservation values (?)")
                             .param(message.data().order())
