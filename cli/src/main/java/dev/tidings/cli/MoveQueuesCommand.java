@@ -55,6 +55,9 @@ final class MoveQueuesCommand implements Callable<Integer> {
                 var target = RabbitBroker.builder(RabbitAddress.parse(uri))
                         .confirmTimeout(Duration.ofSeconds(30))
                         .build()) {
+            spec.commandLine()
+                    .getErr()
+                    .println("Moving. The table " + LogText.of(schema) + ".message has the messages that are left.");
             long moved = PostgresBroker.move(database.reachable(), schema, target);
             spec.commandLine().getOut().println("Moved messages: " + moved + ". Start the services on RabbitMQ.");
             return Exit.DONE;

@@ -18,14 +18,15 @@ final class AbandonedSessions {
     private static final Logger log = LoggerFactory.getLogger(PostgresStore.class);
 
     /**
-     * Ends a session that waits for its client in a transaction. Returns false if it still works, and no row if it is
+     * Ends a session that waits for its client or for a lock. Returns false if it still works, and no row if it is
      * gone. A session that has got the same process id began its transaction later.
      *
      * <p>It acts as the login. A role that the pool has set can neither see nor end the sessions of its login.
      */
     private static final String END = """
         select set_config('role', 'none', true);
-        select case when wait_event in ('ClientRead', 'ClientWrite') then pg_terminate_backend(pid) else false end
+        select case when wait_event in ('ClientRead', 'ClientWrite') or wait_event_type = 'Lock'
+                    then pg_terminate_backend(pid) else false end
           from pg_stat_activity
          where pid = ? and usename = session_user and datname = current_database()
            and xact_start < clock_timestamp() - ? * interval '1 ms'""";

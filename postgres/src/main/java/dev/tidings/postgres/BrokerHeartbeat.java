@@ -70,8 +70,12 @@ final class BrokerHeartbeat implements BackgroundTask.Pass {
     }
 
     private BrokerSession begin(Connection connection, @Nullable BrokerSession ended) throws SQLException {
-        if (ended != null) log.warn("session in the database has ended; its unsettled messages come again");
+        if (ended != null)
+            log.warn(
+                    "session in the database has ended; its unsettled messages come again{}",
+                    kept.listens() ? "" : ". Check that the pooler has free connections to the server");
         server = tables.require(connection);
+        tables.refuseMoved(connection);
         var begun = new BrokerSession();
         database.callOn(connection, open -> statements.replaceSession(open, ended, begun));
         state.session(begun);
@@ -106,7 +110,7 @@ final class BrokerHeartbeat implements BackgroundTask.Pass {
         var reason = BrokerState.reasonOf(failure);
         state.status(new BrokerStatus.Disconnected(reason));
         if (failure instanceof ConfigurationException wrong) {
-            state.report(CONNECTION, reason, "Tidings tries again");
+            state.report(CONNECTION, reason, "Until then, no message is sent or received");
             reader.topology().refuse(wrong);
         } else if (DatabaseOutage.isLoginRefused(failure)) {
             var remedy = "Correct the database's name, user and password";

@@ -95,6 +95,11 @@ final class BrokerReader implements BackgroundTask.Pass {
         lingersUntil = null;
         try (var connection = database.connect()) {
             workOrEnd(connection, session);
+        } catch (SQLException e) {
+            // Other instances may wait for these messages. Without a connection, only the end of the session frees
+            // them.
+            if (consumptions.stream().anyMatch(BrokerConsumption::isGivenBack)) session.end();
+            throw e;
         }
         return Duration.ZERO;
     }

@@ -67,7 +67,18 @@ record BrokerTables(Database database, Schema schema, boolean migrates) {
                         .getFirst() + ", schema " + schema.name();
     }
 
-    private boolean exist(Connection connection) throws SQLException {
+    void refuseMoved(Connection connection) throws SQLException {
+        if (database.callOn(
+                        connection,
+                        open -> StoreInspection.strings(open, schema.in("select at::text from {schema}.moved")))
+                .isEmpty()) return;
+        throw new ConfigurationException(
+                schema.in(
+                        "The queues in schema {schema} have moved to another broker. Configure that broker."
+                                + " To return to PostgreSQL, empty the other broker's queues, and run: delete from {schema}.moved"));
+    }
+
+    boolean exist(Connection connection) throws SQLException {
         return !StoreInspection.strings(connection, EXISTS, schema.name()).isEmpty();
     }
 

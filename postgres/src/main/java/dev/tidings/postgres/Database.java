@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class Database {
     private final NetworkTimeouts timeouts = new NetworkTimeouts(abandoned);
     private final HomeDatabase home = new HomeDatabase(this);
     private volatile boolean requiresPrimary;
+    private volatile @Nullable Boolean hasOwnSessions; // asked once, and only by a service
     private volatile int level = NOT_ASKED; // isolation level of the pool, read only once
 
     Database(DataSource dataSource) {
@@ -179,7 +181,10 @@ final class Database {
 
     private boolean beginsReadCommitted(Connection connection) throws SQLException {
         if (level == NOT_ASKED) level = connection.getTransactionIsolation();
-        return level <= Connection.TRANSACTION_READ_COMMITTED;
+        if (requiresPrimary && hasOwnSessions == null)
+            hasOwnSessions = Sessions.of(connection) == null || PostgresSignal.isSession(connection);
+        // Behind a pooler, a transaction of the application may have left its level in any session.
+        return level <= Connection.TRANSACTION_READ_COMMITTED && !Objects.equals(hasOwnSessions, false);
     }
 
     private static void setReadCommitted(Connection connection) throws SQLException {

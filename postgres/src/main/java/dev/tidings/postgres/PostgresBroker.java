@@ -43,7 +43,8 @@ public final class PostgresBroker {
 
     /**
      * Declares all queues and bindings on another broker, and moves the waiting messages there in their order. Stop all
-     * services first. After a failure, call it again; subscribers skip a message that was moved twice.
+     * services first. After a failure, call it again; subscribers skip a message that was moved twice. From
+     * then on, no service can start on these queues.
      *
      * @param target is started here; the caller closes it
      * @return the number of moved messages

@@ -44,11 +44,15 @@ record QueueMove(Database database, Schema schema, Broker target) {
 
     long run() throws SQLException {
         try (var connection = database.connect()) {
-            var unused = new BrokerTables(database, schema, false).require(connection);
+            if (!database.callOn(connection, new BrokerTables(database, schema, false)::exist))
+                throw new ConfigurationException("This database has no queues in schema " + schema.name()
+                        + ". Name the database and the schema of the queues.");
             refuseSessions(connection);
             while (database.callOn(connection, new BrokerStatements(schema)::releaseOrphans)) {}
             target.start();
             answerOf(target.declare(database.callOn(connection, this::topology)));
+            database.callOn(
+                    connection, open -> names(open, "insert into {schema}.moved default values returning at::text"));
             long moved = 0;
             for (var row = next(connection, -1, 0); row != null; row = next(connection, row.queue(), row.id())) {
                 move(connection, row);

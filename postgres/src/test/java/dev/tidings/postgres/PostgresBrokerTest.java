@@ -5,6 +5,7 @@ import static dev.tidings.testkit.contract.broker.BrokerSteps.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.DeadLetterHeaders;
@@ -18,6 +19,7 @@ import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.contract.broker.Received;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -209,6 +211,9 @@ class PostgresBrokerTest {
                 assertThat(moved).extracting(MessageProperties::messageId).containsExactly("a", "b", "c", "d"));
         assertThat(moved.getFirst().text(DeadLetterHeaders.ORIGIN_ROUTING_KEY)).isEqualTo(names.key());
         assertThat(world.count("select waiting from {schema}_q.depths()")).isZero();
+        assertThatThrownBy(
+                        () -> world.start(client(world.dataSource()), each -> each.startTimeout(Duration.ofMinutes(2))))
+                .hasMessageContaining("have moved");
     }
 
     @Test
@@ -233,6 +238,75 @@ class PostgresBrokerTest {
             assertThat(deliveries.get(1).message().properties().messageId()).isEqualTo("new");
             assertThat(servers.onPrimary("select id from " + schema() + ".message"))
                     .contains("1");
+        }
+    }
+
+    @Test
+    void an_instance_without_a_free_connection_still_gives_its_ordered_queue_up() throws SQLException {
+        var pool = world.pool(each -> {
+            each.setMaximumPoolSize(3);
+            each.setConnectionTimeout(3_000);
+        });
+        var ordered = names.topology().orderedQueue(names.queue());
+        var healthy = started(world.dataSource(), ordered);
+        var first = Received.unsettled();
+        var next = Received.unsettled();
+        var consumption = started(pool, ordered).consume(names.queue(), 1, first);
+        publish(healthy, names.message("a"));
+        await().until(() -> !first.texts().isEmpty());
+        healthy.consume(names.queue(), 1, next);
+
+        try (var one = pool.getConnection();
+                var other = pool.getConnection()) {
+            assertThat(one).isNotSameAs(other);
+            consumption.giveBack();
+
+            await().until(() -> next.texts().contains("a"));
+        }
+    }
+
+    @Test
+    void a_publish_waits_for_the_disk_although_the_pool_does_not() throws SQLException {
+        var broker = started(
+                world.pool(each -> each.setConnectionInitSql("set synchronous_commit = off")), names.topology());
+        world.execute(
+                "alter table {schema}_q.message add commit_mode text default current_setting('synchronous_commit')");
+
+        publish(broker, names.message("a"));
+
+        assertThat(world.text("select commit_mode from {schema}_q.message")).isEqualTo("on");
+    }
+
+    @Test
+    void a_level_of_isolation_that_another_client_leaves_in_a_pooler_does_no_harm(@TempDir Path directory)
+            throws Exception {
+        assumeTrue(PrivatePgBouncer.isInstalled(), PrivatePgBouncer.MISSING);
+        try (var pooler = PrivatePgBouncer.start(directory, 1);
+                var pool = OwnSchema.pool(
+                        pooler.jdbcUrl(SharedDatabase.name()),
+                        SharedDatabase.server().user(),
+                        "");
+                var broker = started(pool, names.topology());
+                var other = pool.getConnection()) {
+            other.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+
+            assertThat(publish(broker, names.message("a"))).isInstanceOf(PublishOutcome.Confirmed.class);
+        }
+    }
+
+    @Test
+    void a_publish_that_has_timed_out_behind_a_lock_ends_on_the_server() throws SQLException {
+        var broker = started(world.dataSource(), names.topology());
+        try (var maintenance = world.dataSource().getConnection();
+                var statement = maintenance.createStatement()) {
+            maintenance.setAutoCommit(false);
+            statement.execute("lock table " + schema() + ".message");
+
+            assertThat(publish(broker, names.message("a"))).isInstanceOf(PublishOutcome.Unknown.class);
+
+            await().until(() -> world.count(
+                            "select count(*) from pg_locks where not granted and relation = '{schema}_q.message'::regclass")
+                    == 0);
         }
     }
 }

@@ -26,8 +26,9 @@ record QueueCalls(DataSource pool) {
         var calls = new QueueCalls(pool);
         calls.execute(PostgresBroker.script("queues") + """
             select queues.declare_topology('{e}', '{q}', '{}', '{e}', '{q}', '{k}', '{null}'),
-                   queues.replace_session(null, %1$s, 3600000), queues.subscribe(%1$s, %1$s, 'q', false, null, null, null);
-            analyze queues.message, queues.mark, queues.taken, queues.returned, queues.session""".formatted(ID));
+                   queues.replace_session(null, %1$s, 3600000), queues.subscribe(%1$s, %1$s, 'q', false, null, null, null)""".formatted(ID));
+        calls.repeat(12, PUBLISH + CONSUME);
+        calls.execute("vacuum analyze queues.message, queues.taken, queues.mark, queues.returned");
         calls.repeat(12, PUBLISH + CONSUME + BEAT + DEPTHS);
         return calls;
     }

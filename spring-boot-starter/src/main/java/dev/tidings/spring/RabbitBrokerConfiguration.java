@@ -16,6 +16,11 @@ class RabbitBrokerConfiguration {
     @Bean
     @ConditionalOnMissingBean
     Broker tidingsBroker(TidingsProperties properties, EventClasses events, ApplicationContext context) {
+        if (!TidingsProperties.Broker.hasAmqpClient())
+            throw new InvalidPropertyException(
+                    "tidings.broker.type",
+                    "is not postgres, and the client for RabbitMQ is missing",
+                    "Set it to postgres, or add the dependency com.rabbitmq:amqp-client.");
         var settings = properties.broker();
         var builder = BrokerLogin.of(settings, context)
                 .builder()

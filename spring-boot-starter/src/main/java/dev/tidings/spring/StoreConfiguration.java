@@ -5,6 +5,7 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.store.Store;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -31,7 +32,10 @@ class StoreConfiguration {
     @ConditionalOnBean({DataSource.class, PlatformTransactionManager.class})
     @ConditionalOnMissingBean
     Store tidingsStore(
-            DatabaseSelection database, TidingsProperties properties, ObjectProvider<StoreMigration> migration) {
+            DatabaseSelection database,
+            TidingsProperties properties,
+            ObjectProvider<StoreMigration> migration,
+            BeanFactory beans) {
         var dataSource = database.dataSource();
         var schema = properties.store().schema();
         var direct = properties.store().listenUrl();
@@ -48,7 +52,7 @@ class StoreConfiguration {
                             ? store
                             : store.listeningOn(OtherConnections.of(dataSource, direct, null, null));
                 },
-                () -> AbandonedQueues.refuse(dataSource, properties));
+                () -> AbandonedQueues.refuse(dataSource, properties, beans));
     }
 
     private static PostgresStore store(DataSource dataSource, String schema) {

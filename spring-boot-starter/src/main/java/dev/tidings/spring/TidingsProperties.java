@@ -105,13 +105,23 @@ record TidingsProperties(
             @Nullable Integer priority) {
 
         Broker {
-            if (type == BrokerType.RABBITMQ && uri != null && !uri.isBlank()) BrokerUri.required(uri);
+            if (type == BrokerType.RABBITMQ && postgres.url() != null)
+                throw new InvalidPropertyException(
+                        "tidings.broker.postgres.url",
+                        "is set, but tidings.broker.type is not postgres",
+                        "Set the type to postgres. Or run ./tidings move-queues, and then remove the URL.");
+            if (type == BrokerType.RABBITMQ && uri != null && !uri.isBlank() && hasAmqpClient())
+                BrokerUri.required(uri);
             if (confirmTimeout.isNegative() || confirmTimeout.isZero())
                 throw new InvalidPropertyException(
                         "tidings.broker.confirm-timeout", "is " + confirmTimeout, "Set it to a duration such as 5s.");
             if (maxInFlight < 1)
                 throw new InvalidPropertyException(
                         "tidings.broker.max-in-flight", "is " + maxInFlight, "Set it to 1 or more.");
+        }
+
+        static boolean hasAmqpClient() {
+            return SpringTransaction.isPresent("com.rabbitmq.client.ConnectionFactory");
         }
 
         /** Hides the credentials. */

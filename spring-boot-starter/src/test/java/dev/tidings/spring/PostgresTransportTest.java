@@ -9,12 +9,17 @@ import dev.tidings.Publisher;
 import dev.tidings.ReplyType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.spi.Broker;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Fleet.ShipSighted;
+import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -124,7 +129,7 @@ class PostgresTransportTest {
     }
 
     @Test
-    void a_service_does_not_start_on_rabbitmq_while_its_messages_wait_in_postgresql() {
+    void a_service_does_not_start_on_other_queues_while_its_messages_wait_in_postgresql() {
         var service = database.under(bare, 10).withPropertyValues("tidings.store.schema=leaving");
         service.withBean(Subscription.class, () -> Subscription.of("left").on(ShipLost.class, (message, tx) -> {}))
                 .run(context -> {
@@ -136,5 +141,25 @@ class PostgresTransportTest {
         service.withPropertyValues(
                         "tidings.broker.type=rabbitmq", "tidings.broker.uri=amqp://127.0.0.1:" + FreePort.take())
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("[left]"));
+        var url = new AtomicReference<String>();
+        var login = new ArrayList<String>();
+        service.withPropertyValues("tidings.broker.type=rabbitmq")
+                .withBean(Broker.class, () -> InMemoryBroker.create().connect())
+                .run(own -> {
+                    url.set("tidings.broker.postgres.url="
+                            + own.getEnvironment().getProperty("spring.datasource.url"));
+                    for (var key : List.of("username", "password"))
+                        login.add("tidings.broker.postgres." + key + "="
+                                + own.getEnvironment().getProperty("spring.datasource." + key));
+                });
+        var shared =
+                service.withPropertyValues(login.toArray(String[]::new)).withPropertyValues(String.valueOf(url.get()));
+        shared.run(sameDatabase -> assertThat(sameDatabase).hasNotFailed());
+        shared.withPropertyValues(String.valueOf(url.get()).replaceFirst("/tidings$", "/postgres"))
+                .run(other -> assertThat(other).getFailure().hasMessageContaining("names another database"));
+        shared.withPropertyValues("tidings.broker.type=rabbitmq")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("is set, but tidings.broker.type is not postgres"));
     }
 }

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
 
 /** The tables of the queues in one database. */
@@ -14,9 +15,10 @@ public final class QueueSchema {
 
     /** Reads the catalogue itself, so that a missing right does not hide the queues. */
     private static final String SCHEMAS = """
-        select n.nspname from pg_proc p join pg_namespace n on n.oid = p.pronamespace
+        select n.nspname, has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select')
+          from pg_proc p join pg_namespace n on n.oid = p.pronamespace
+               join pg_class c on c.relnamespace = n.oid and c.relname = 'moved'
          where p.proname = 'broker_version' and n.nspname ~ '^[a-z_][a-z0-9_]*$'
-           and exists (select from pg_class c where c.relnamespace = n.oid and c.relname = 'binding')
          order by 1""";
 
     /** A temporary queue ends with its instance, so it needs no operator. */
@@ -40,9 +42,14 @@ public final class QueueSchema {
 
     record Snapshot(String holder, long transactions) {}
 
-    /** Returns the names of the schemas with queues. */
+    /** Returns the names of the schemas with queues, unless these have moved to another broker. */
     public static List<String> namesIn(DataSource database) throws SQLException {
-        return query(database, SCHEMAS, row -> row.getString(1));
+        var names = new ArrayList<String>();
+        for (var each : query(database, SCHEMAS, row -> Map.entry(row.getString(1), row.getBoolean(2))))
+            if (!each.getValue()
+                    || query(database, "select from " + each.getKey() + ".moved", row -> true)
+                            .isEmpty()) names.add(each.getKey());
+        return names;
     }
 
     List<Queue> queues() throws SQLException {

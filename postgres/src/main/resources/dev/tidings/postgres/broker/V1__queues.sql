@@ -79,6 +79,11 @@ create table {schema}.returned (
     primary key (queue, id)
 );
 
+-- Has a row after a move to another broker. Clients then refuse the schema, because nobody would get their messages.
+create table {schema}.moved (
+    at timestamptz primary key default now()
+);
+
 -- Returns null for a queue that is gone.
 create function {schema}.mark_of(of_queue bigint, taken boolean) returns bigint language plpgsql stable
     set enable_sort = off as $$
@@ -102,6 +107,9 @@ end $$;
 -- A client that freezes before its commit must not keep the lock.
 create function {schema}.hold_lock(key bigint) returns void language plpgsql as $$
 begin
+    if current_setting('transaction_isolation') not like 'read %' then
+        raise serialization_failure using message = 'the queues need READ COMMITTED';
+    end if;
     perform set_config('idle_in_transaction_session_timeout', '5s', true), pg_advisory_xact_lock(key);
 end $$;
 
@@ -146,6 +154,8 @@ create function {schema}.publish(of_session uuid, exchanges text[], keys text[],
 declare
     last bigint;
 begin
+    -- The publisher deletes its copy after the answer, perhaps in another database.
+    if current_setting('synchronous_commit') = 'off' then perform set_config('synchronous_commit', 'on', true); end if;
     for target, numbers in
         select t.queue, array_agg(distinct n.number)
           from (select m.exchange, m.key, array_agg(m.number::int) as numbers
@@ -217,13 +227,26 @@ declare
 begin
     ids := array(select r.id from {schema}.returned r where r.queue = of_queue order by r.id limit wanted);
     redelivered := cardinality(ids);
-    if redelivered > 0 then delete from {schema}.returned r where r.queue = of_queue and r.id = any(ids); end if;
+    if redelivered > 0 then
+        delete from {schema}.returned r where r.queue = of_queue and r.id between ids[1] and ids[redelivered];
+    end if;
     last := least({schema}.mark_of(of_queue, false), first + wanted - redelivered);
     if last > first then
         update {schema}.mark m set id = last where m.queue = of_queue and m.is_taken and m.id = first;
         ids := ids || array(select generate_series(first + 1, last));
     end if;
     if cardinality(ids) > 0 then insert into {schema}.taken select of_consumer, unnest(ids); end if;
+end $$;
+
+-- Returns those of the ids that the consumer had. PostgreSQL 15 may apply "id = any(…)" as a filter on all its rows,
+-- so each id has its own lookup.
+create function {schema}.untake(of_consumer uuid, ids bigint[]) returns setof bigint language plpgsql as $$
+begin
+    return query
+    delete from {schema}.taken t
+     where t.ctid = any(array(select (select o.ctid from {schema}.taken o where o.consumer = of_consumer and o.id = k.id)
+                                from unnest(ids) k(id)))
+    returning t.id;
 end $$;
 
 -- Settles and takes messages for several consumers, which come in the order of their queues. Acks and requeues are
@@ -240,12 +263,12 @@ begin
         perform hold_lock(-queues[i]);
         active := case when alive then is_active(queues[i], consumers[i]) end;
         if alive and acks[i] <> '{}' then
-            with done as (delete from taken t where t.consumer = consumers[i] and t.id = any(acks[i]::bigint[]) returning t.id)
-            delete from message m where m.queue = queues[i] and m.id = any(array(select d.id from done d));
+            delete from message m
+             where m.ctid = any(array(select (select o.ctid from message o where o.queue = queues[i] and o.id = k.id)
+                                        from untake(consumers[i], acks[i]::bigint[]) k(id)));
         end if;
         if alive and requeues[i] <> '{}' then
-            with back as (delete from taken t where t.consumer = consumers[i] and t.id = any(requeues[i]::bigint[]) returning t.id)
-            insert into returned select queues[i], b.id from back b;
+            insert into returned select queues[i], untake(consumers[i], requeues[i]::bigint[]);
         end if;
         ids := case when active is not null then '{}'::bigint[] end;
         redelivered := 0;
