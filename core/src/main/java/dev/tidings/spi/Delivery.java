@@ -15,7 +15,7 @@ public interface Delivery {
     boolean open();
 
     /**
-     * Settles the message: the broker deletes it. The ack may leave a millisecond later, together with others. If the
+     * Settles the message: the broker deletes it. The ack may leave some milliseconds later, together with others. If the
      * connection is lost before that, the message comes again.
      */
     void ack();

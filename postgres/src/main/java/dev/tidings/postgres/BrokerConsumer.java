@@ -3,6 +3,7 @@ package dev.tidings.postgres;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.Topology;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,9 @@ final class BrokerConsumer {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresBroker.class);
     private static final int LARGEST_TAKE = 512;
+
+    /** How long work may wait for more. Deleting many rows costs little more than deleting one. */
+    static final Duration LINGER = Duration.ofMillis(20);
 
     /** @param bindings null unless the queue is temporary */
     record Request(
@@ -42,6 +46,7 @@ final class BrokerConsumer {
     // Guarded by this.
     private final List<Long> acks = new ArrayList<>();
     private final List<Long> requeues = new ArrayList<>();
+    private long firstAckAt;
     private int unsettled;
     private boolean expectsMessages = true;
 
@@ -105,8 +110,9 @@ final class BrokerConsumer {
     }
 
     synchronized Turn nextTurn() {
-        var turn = new Turn(this, List.copyOf(acks), List.copyOf(requeues), wanted());
-        acks.clear();
+        boolean acksWait = hasUrgentWork() && System.nanoTime() - firstAckAt < LINGER.toNanos();
+        var turn = new Turn(this, acksWait ? List.of() : List.copyOf(acks), List.copyOf(requeues), wanted());
+        if (!acksWait) acks.clear();
         requeues.clear();
         if (turn.wanted() > 0) expectsMessages = false;
         return turn;
@@ -137,6 +143,7 @@ final class BrokerConsumer {
         if (!isOpen()) return;
         boolean hadWork = hasWork();
         boolean wasUrgent = hasUrgentWork();
+        if (acks.isEmpty()) firstAckAt = System.nanoTime();
         (isDone ? acks : requeues).add(id);
         unsettled--;
         if (!isDone) expectsMessages = true;

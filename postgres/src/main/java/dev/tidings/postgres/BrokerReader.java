@@ -23,7 +23,6 @@ final class BrokerReader implements BackgroundTask.Pass {
     private static final Logger log = LoggerFactory.getLogger(PostgresBroker.class);
 
     private static final String CONSUMING = "consuming";
-    private static final Duration LINGER = Duration.ofMillis(5);
 
     /** Also without heartbeats, the owners of temporary queues must learn of their end. */
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -122,7 +121,7 @@ final class BrokerReader implements BackgroundTask.Pass {
                 || consumptions.stream().anyMatch(BrokerConsumption::needsConsumer)
                 || consumers.stream().anyMatch(each -> each.hasUrgentWork() || each.isFinished())) return Duration.ZERO;
         if (consumers.stream().noneMatch(BrokerConsumer::hasWork)) return IDLE;
-        if (lingersUntil == null) lingersUntil = System.nanoTime() + LINGER.toNanos();
+        if (lingersUntil == null) lingersUntil = System.nanoTime() + BrokerConsumer.LINGER.toNanos();
         return Duration.ofNanos(lingersUntil - System.nanoTime());
     }
 

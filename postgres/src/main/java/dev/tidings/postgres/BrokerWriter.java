@@ -21,6 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Gathers waiting publishes into one statement, in their order. Thread-safe. */
@@ -32,6 +33,9 @@ final class BrokerWriter implements BackgroundTask.Pass {
 
     /** PostgreSQL sends at most 1 GB in a row, and may send bytes as hexadecimal text. */
     private static final int LARGEST_BODY = 256 << 20;
+
+    /** Enough for the relay to hand over the rest of its batch, which would otherwise need a second commit. */
+    private static final long GATHERS_NANOS = 200_000;
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
     private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
@@ -89,6 +93,7 @@ final class BrokerWriter implements BackgroundTask.Pass {
     public Duration run() throws SQLException {
         var session = state.session();
         if (waiting.isEmpty() || session == null) return UNTIL_WOKEN;
+        LockSupport.parkNanos(GATHERS_NANOS);
         try (var connection = database.connect()) {
             // An event must not leave before the client's own queues are bound for it.
             reader.topology().declareOn(connection, session);
