@@ -33,7 +33,8 @@ class PostgresQueuesTest {
         execute(operator.run("schema").out());
         execute(operator.run("schema", "--broker").out());
         execute("""
-            select tidings_broker.declare_topology('{bells}', '{tower,tower.dlq}', '{bells}', '{tower}', '{rung}', '{null}');
+            select tidings_broker.declare_topology('{bells}', '{tower,tower.dlq}', '{}',
+                                                   '{bells}', '{tower}', '{rung}', '{null}');
             select tidings_broker.publish(null, '{bells,bells}', '{rung,rung}', array['{}', '{}'], '{a,b}');
             update tidings_broker.message set published_at = now() - interval '2 days'""");
     }

@@ -28,7 +28,7 @@ public final class QueueDatabase implements QueueServer {
         union all select 'the table returned', count(*) from returned""";
 
     private static final String BIND =
-            "select declare_topology('{}', '{%1$s}', '{%2$s}', '{%1$s}', '{%3$s}', '{null}')";
+            "select declare_topology('{}', '{%1$s}', '{}', '{%2$s}', '{%1$s}', '{%3$s}', '{null}')";
 
     private static final String UNBIND = """
         delete from binding where queue = (select id from queue where name = '%s') and exchange = '%s' and pattern = '%s'""";
