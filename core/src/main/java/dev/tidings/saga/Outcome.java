@@ -3,7 +3,7 @@ package dev.tidings.saga;
 import static java.util.Objects.requireNonNull;
 
 /**
- * The meaning of a reply for its saga.
+ * The meaning of a reply, an event or a timeout for its saga.
  *
  * @param <S> the saga's state
  */

@@ -8,7 +8,7 @@ public enum SagaRequest {
     RESUME,
     /** Continue as if the stuck step had succeeded. */
     SKIP,
-    /** Send the pending commands again now. */
+    /** Send the pending commands again now, and look for awaited events again. */
     RETRY;
 
     /** Returns whether a saga with this status accepts the request. */

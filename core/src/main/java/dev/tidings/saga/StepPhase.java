@@ -2,13 +2,13 @@ package dev.tidings.saga;
 
 /** The progress of one step of a saga. */
 public enum StepPhase {
-    /** The command was sent. */
+    /** The command was sent, or the step waits. */
     RUNNING,
     /** The step is done. */
     DONE,
-    /** The step did not run, because its condition was false. */
+    /** The step did not run, because its condition was false. Or it waited, and the saga failed meanwhile. */
     SKIPPED,
-    /** The participant refused the step and changed nothing. */
+    /** The participant refused the step and changed nothing. Or a wait has failed. */
     REFUSED,
     /** The step may have taken effect: no reply came in time, or the saga failed before the reply. */
     UNKNOWN,

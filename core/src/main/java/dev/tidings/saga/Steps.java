@@ -1,6 +1,8 @@
 package dev.tidings.saga;
 
 import dev.tidings.Command;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -29,6 +31,26 @@ public interface Steps<S, T extends Steps<S, T>> {
 
     /** Makes a change in the saga's own database. The compensation runs if a later step fails. */
     T local(String name, LocalChange<S> change, LocalChange<S> compensation);
+
+    /**
+     * Waits for an event with a key. The events come from the queue {@code saga.<name>.events}.
+     *
+     * @param key computed when the saga reaches the step. Its text has 1 to 255 characters, and is stored unencrypted
+     * @param wait sets the events and the timeout
+     */
+    default T waitFor(String name, Function<? super S, ?> key, UnaryOperator<Wait<S>> wait) {
+        throw new UnsupportedOperationException("waitFor");
+    }
+
+    /** Continues after a time. The saga holds no thread and no memory meanwhile. */
+    default T sleep(String name, Duration time) {
+        throw new UnsupportedOperationException("sleep");
+    }
+
+    /** Continues at an instant, or at once if it has passed. The saga computes it when it reaches the step. */
+    default T sleepUntil(String name, Function<? super S, Instant> time) {
+        throw new UnsupportedOperationException("sleepUntil");
+    }
 
     /** Runs steps only if a condition holds. The saga checks it once, when it gets here. */
     T when(Predicate<? super S> condition, UnaryOperator<Part<S>> then);

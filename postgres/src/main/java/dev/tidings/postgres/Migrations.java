@@ -40,7 +40,8 @@ public final class Migrations {
             "V18__recurrence.sql",
             "V19__operations.sql",
             "V20__less_work.sql",
-            "V21__short_statements.sql");
+            "V21__short_statements.sql",
+            "V22__saga_wait.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -27,6 +27,7 @@ import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Retention;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
@@ -73,6 +74,7 @@ public final class PostgresStore implements Store {
     private final PostgresAttention attention;
     private final Retention retention;
     private final Recurrences recurrences;
+    private final SagaWaits sagaWaits;
 
     private PostgresStore(
             DataSource dataSource, @Nullable DataSource listening, Schema schema, boolean changesPartitions) {
@@ -111,6 +113,7 @@ public final class PostgresStore implements Store {
         this.backlogs = new PostgresBacklogs(database, schema);
         this.attention = new PostgresAttention(database, schema);
         this.retention = new PostgresRetention(database, schema);
+        this.sagaWaits = bounded.repeatable(SagaWaits.class, new PostgresSagaWaits(database, schema));
         this.recurrences = bounded.repeatable(Recurrences.class, new PostgresRecurrences(database, schema));
     }
 
@@ -272,6 +275,11 @@ public final class PostgresStore implements Store {
     @Override
     public Retention retention() {
         return retention;
+    }
+
+    @Override
+    public SagaWaits sagaWaits() {
+        return sagaWaits;
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Deletes the sagas that ended before a horizon, with their logs. */
+/** Deletes the sagas that ended before a horizon, with their logs and waits. */
 final class SagaSweep implements PostgresRetention.Sweep {
 
     private static final int PAGE = 500;
@@ -24,7 +24,8 @@ final class SagaSweep implements PostgresRetention.Sweep {
     private static final String DELETE = """
         with gone as (delete from {schema}.saga
                        where id = any(array(select id from {schema}.saga where id = any(?) for update skip locked))
-                   returning id)
+                   returning id),
+        waits as (delete from {schema}.saga_wait where saga = any(array(select id from gone)))
         delete from {schema}.saga_transition where saga = any(array(select id from gone))""";
 
     /** Keeps the key, so that the start event starts nothing. No definition has version 0, so replies are ignored. */
@@ -33,7 +34,8 @@ final class SagaSweep implements PostgresRetention.Sweep {
                             set version = 0, state = '{}', progress = '{"steps": []}', reason = null, due_at = null,
                                 request = null, request_reason = null
                           where id = any(array(select id from {schema}.saga where id = any(?) for update skip locked))
-                      returning id)
+                      returning id),
+        waits as (delete from {schema}.saga_wait where saga = any(array(select id from emptied)))
         delete from {schema}.saga_transition where saga = any(array(select id from emptied))""";
 
     private final Schema schema;

@@ -68,7 +68,10 @@ public final class StoreInspection {
             "service_saga_step",
             "operator_job",
             "operator_job_letters",
-            "operator_audit");
+            "operator_audit",
+            "saga_wait",
+            "saga_event",
+            "saga_wait_step");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """

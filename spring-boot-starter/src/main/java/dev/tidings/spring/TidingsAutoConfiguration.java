@@ -10,6 +10,7 @@ import dev.tidings.Transaction;
 import dev.tidings.Upcaster;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.saga.SagaOutline;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageContracts;
@@ -185,7 +186,10 @@ public final class TidingsAutoConfiguration {
         ApplicationMessages messages(String application) {
             var handled = new LinkedHashSet<Class<?>>();
             for (var subscription : subscriptions) handled.addAll(subscription.handled());
-            for (var saga : sagas) handled.add(saga.startEvent());
+            for (var saga : sagas) {
+                handled.add(saga.startEvent());
+                handled.addAll(new SagaOutline(saga).awaited());
+            }
             return new ApplicationMessages(application, events.types(), types, handled);
         }
     }

@@ -22,6 +22,7 @@ import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Retention;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.TroubleRecords;
@@ -144,6 +145,11 @@ public abstract class ForwardingStore implements Store {
     @Override
     public @Nullable Retention retention() {
         return store.retention();
+    }
+
+    @Override
+    public @Nullable SagaWaits sagaWaits() {
+        return store.sagaWaits();
     }
 
     @Override

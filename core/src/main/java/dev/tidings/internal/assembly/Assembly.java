@@ -117,9 +117,9 @@ public final class Assembly {
         var retention = new RetentionKeeper(store, settings.retention(), environment);
         this.recurring = new RecurringEngine(
                 application.recurring(), store, new RecurringEngine.Parts(source, unitOfWork, watch, environment));
-        var sagas = application.sagas().isEmpty() ? null : newSagaEngine();
+        var sagas = application.sagas().isEmpty() ? null : newSagaEngine(types);
         var subscriptions = new ArrayList<Subscription>(application.subscriptions());
-        if (sagas != null) subscriptions.addAll(sagas.subscriptions(types));
+        if (sagas != null) subscriptions.addAll(sagas.subscriptions());
         subscriptions.replaceAll(each -> QueueSubscription.from(each).resolvedBy(types));
         this.consumers = newConsumers(subscriptions, listeners);
         var projections = newEventEngine(types);
@@ -205,13 +205,23 @@ public final class Assembly {
                 environment);
     }
 
-    private SagaEngine newSagaEngine() {
+    private SagaEngine newSagaEngine(MessageTypes types) {
         var kept = storeFor("Sagas");
         var horizon = new Horizon(kept, environment);
         return SagaEngine.of(
                 blueprint.application().sagas(),
+                blueprint.settings().retention(),
                 new SagaEngine.Parts(
-                        kept.sagaStore(), kept.answers(), horizon, format, unitOfWork, source, watch, environment));
+                        kept.sagaStore(),
+                        kept.sagaWaits(),
+                        types,
+                        kept.answers(),
+                        horizon,
+                        format,
+                        unitOfWork,
+                        source,
+                        watch,
+                        environment));
     }
 
     private Consumers newConsumers(List<Subscription> subscriptions, Listeners listeners) {

@@ -16,6 +16,7 @@ import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.BareRules;
 import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.internal.consumer.pipeline.Bookkeeper;
 import dev.tidings.internal.consumer.pipeline.Handling;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
@@ -137,6 +138,15 @@ public final class QueueSubscription implements Subscription {
     @Override
     public QueueSubscription routingKeys(Class<?> type, String... keys) {
         return with(reach.bindings().and(Map.of(type, List.of(keys))));
+    }
+
+    public QueueSubscription keptBy(Class<?> type, Bookkeeper keeper) {
+        return with(type, Handling.keptBy(keeper));
+    }
+
+    /** Also reads bare messages, although the inbox and the order then hold only for CloudEvents. */
+    public QueueSubscription toleratingBare(Place type) {
+        return with(settings.bare(BareRules.tolerating(type)));
     }
 
     /** Returns the subscription with the event classes and the placeholders of its application. */

@@ -116,6 +116,7 @@ public final class Interception {
     /** Returns the options with the inherited extensions and the changes of the interceptors. */
     public PublishOptions publishing(Record data, PublishOptions given) {
         if (propagation.isEmpty() && interceptors.isEmpty()) return given;
+        if (data instanceof WithoutContext) return given;
         var options = inheriting(baggage == null ? given : baggage.publishing(data, given));
         for (var each : interceptors) options = requireDerived(each, options, each.publishing(data, options));
         return propagation.hasBaggage() ? withBoundedBaggage(options) : options;

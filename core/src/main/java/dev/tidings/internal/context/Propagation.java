@@ -78,6 +78,10 @@ public final class Propagation {
         return names.isEmpty();
     }
 
+    public boolean has(String name) {
+        return names.contains(name);
+    }
+
     boolean hasBaggage() {
         return names.contains(Baggage.NAME);
     }

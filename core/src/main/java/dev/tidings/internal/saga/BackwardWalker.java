@@ -21,7 +21,16 @@ final class BackwardWalker<S extends Record> {
         for (var leaf : draft.saga().steps().leaves().toList())
             if (draft.step(leaf) instanceof Active other && !other.undoes())
                 draft.put(other.settled(StepPhase.UNKNOWN)); // a parallel branch; its reply does not count any more
+        draft.saga().waitSteps().forEach(this::giveUp);
         walk();
+    }
+
+    private void giveUp(Node.WaitStep<S> step) {
+        var reached = draft.step(step);
+        var key = step.key();
+        var state = draft.state();
+        if (reached instanceof StepState.Awaiting) draft.close(step, StepPhase.SKIPPED, 0);
+        else if (reached == null && key != null) draft.add(new Effect.MissWait(step, () -> key.apply(state)));
     }
 
     /** Compensates the next step that has taken effect, or may have. Ends the saga if none is left. */

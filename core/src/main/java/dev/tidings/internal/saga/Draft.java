@@ -135,6 +135,19 @@ final class Draft<S extends Record> {
         effects.add(new Effect.Send(sent.command(), history.round(), command));
     }
 
+    void open(Node.WaitStep<S> step) {
+        var until = requireNonNull(step.options().limit()).end(state, now);
+        put(new StepState.Awaiting(step.name(), step.isForEvent(), now, until, 0));
+        var key = step.key();
+        effects.add(new Effect.OpenWait(step, key == null ? null : key.apply(state), until));
+    }
+
+    /** @param counted the position of the event that ends the wait; 0 for none */
+    void close(Node.WaitStep<S> step, StepPhase phase, long counted) {
+        settle(step, phase);
+        effects.add(new Effect.CloseWait(step.name(), counted));
+    }
+
     void compensating(String why) {
         status = SagaStatus.COMPENSATING;
         reason = why;

@@ -1,6 +1,9 @@
 package dev.tidings.internal.saga;
 
 import dev.tidings.Command;
+import java.time.Instant;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** An effect of a transition, carried out in its transaction. */
 sealed interface Effect {
@@ -16,4 +19,25 @@ sealed interface Effect {
 
     /** Sends the deadline to the saga itself, behind the waiting replies. */
     record RemindOfDeadline() implements Effect {}
+
+    /** An effect of a waiting step. */
+    sealed interface OfWait extends Effect {}
+
+    /** Lets events find the saga. */
+    record OpenWait(
+            Node.WaitStep<?> step,
+            @Nullable Object key,
+            @Nullable Instant until) implements OfWait {}
+
+    /** @param counted the position of the event that has ended the wait; 0 for none */
+    record CloseWait(String step, long counted) implements OfWait {}
+
+    /** Lets the log show the events of a step that the saga will never reach. */
+    record MissWait(Node.WaitStep<?> step, Supplier<@Nullable Object> key) implements OfWait {}
+
+    /** Asks the saga to look at the kept events of a step. */
+    record LookAtEvents(String step) implements OfWait {}
+
+    /** Sends the end of a wait, or the deadline, to the saga itself, behind the waiting events. */
+    record RemindOfWait(Node.WaitStep<?> step, SagaTimeout timeout) implements OfWait {}
 }

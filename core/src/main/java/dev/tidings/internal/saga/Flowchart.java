@@ -3,8 +3,10 @@ package dev.tidings.internal.saga;
 import dev.tidings.ConfigurationException;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,7 @@ final class Flowchart<S extends Record> {
             }
             case Node.CommandStep<S, ?> step ->
                 join(from, id(step), "[\"" + step.name() + "<br/>" + types(step.command()) + note(step) + "\"]");
+            case Node.WaitStep<S> step -> join(from, id(step), "[/\"" + step.name() + "<br/>" + awaited(step) + "\"/]");
             case Node.LocalStep<S> local -> join(from, id(local), "[\"" + local.name() + "\"]");
         };
     }
@@ -89,6 +92,7 @@ final class Flowchart<S extends Record> {
                 var compensation = step.step().compensation();
                 yield compensation == null ? null : types(compensation.command());
             }
+            case Node.WaitStep<S> step -> null;
             case Node.LocalStep<S> local -> local.compensation() == null ? null : "undo " + local.name();
         };
     }
@@ -99,6 +103,25 @@ final class Flowchart<S extends Record> {
             case READ_ONLY -> "<br/>(only reads)";
             case COMPENSATED, UNDECLARED -> "";
         };
+    }
+
+    private static String awaited(Node.WaitStep<?> step) {
+        var options = step.options();
+        var duration = options.duration();
+        if (!step.isForEvent()) return duration == null ? "waits until a time" : "waits " + text(duration);
+        var events = "waits for "
+                + String.join(
+                        "<br/>", options.events().stream().map(Flowchart::types).toList());
+        if (options.isEndless()) return events + "<br/>(no timeout)";
+        return events + (duration == null ? "<br/>(until a time)" : "<br/>(up to " + text(duration) + ")");
+    }
+
+    /** As in {@code 14d} or {@code 1h30m}. */
+    private static String text(Duration time) {
+        long days = time.toDays();
+        return time.equals(Duration.ofDays(days))
+                ? days + "d"
+                : time.toString().substring(2).toLowerCase(Locale.ROOT);
     }
 
     private static String id(Node.Leaf<?> leaf) {

@@ -49,6 +49,10 @@ final class ForwardWalker<S extends Record> {
                 }
                 yield true;
             }
+            case Node.WaitStep<S> step -> {
+                if (draft.step(step) == null) draft.open(step);
+                yield draft.step(step) instanceof StepState.Settled;
+            }
             case CommandStep<S, ?> step -> {
                 var reached = draft.step(step);
                 if (reached != null) yield !(reached instanceof Active);

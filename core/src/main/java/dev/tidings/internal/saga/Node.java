@@ -71,4 +71,17 @@ sealed interface Node<S> {
     /** A change in the saga's own database. */
     record LocalStep<S>(
             String name, LocalChange<S> change, @Nullable LocalChange<S> compensation) implements Leaf<S> {}
+
+    /**
+     * A step that waits for an event or a time.
+     *
+     * @param key null if it waits only for a time
+     */
+    record WaitStep<S>(String name, @Nullable Function<? super S, ?> key, WaitDefinition<S> options)
+            implements Leaf<S> {
+
+        boolean isForEvent() {
+            return key != null;
+        }
+    }
 }

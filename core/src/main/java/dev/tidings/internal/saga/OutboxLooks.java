@@ -90,6 +90,8 @@ final class OutboxLooks {
         if (process == null || saga == null || !process.hasSteps(timers.progress())) return null;
         var deadline = saga.deadline();
         if (deadline != null && !deadline.isAfter(now)) return null;
+        for (var step : saga.steps().values())
+            if (step instanceof StepState.Awaiting wait && wait.isDue(now)) return null;
         var commands = new ArrayList<Command>();
         for (var step : process.saga().commandSteps().toList()) {
             if (!(saga.steps().get(step.name()) instanceof Active active) || !active.isDue(now)) continue;

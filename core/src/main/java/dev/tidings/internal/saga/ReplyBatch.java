@@ -33,7 +33,7 @@ record ReplyBatch(SagaStore store, Reply reply) implements JointHandler {
             List<Message<?>> messages, Connection transaction, Executor afterCommit) throws SQLException {
         var firstReplies = new LinkedHashMap<UUID, Integer>();
         for (int i = 0; i < messages.size(); i++) {
-            var saga = messages.get(i).data() instanceof SagaTimeout ? null : sagaOf(messages.get(i));
+            var saga = SagaTimeout.in(messages.get(i)) != null ? null : sagaOf(messages.get(i));
             if (saga != null) firstReplies.putIfAbsent(saga, i);
         }
         var handlers = new HashMap<Integer, MessageHandler<Object>>();
@@ -46,7 +46,7 @@ record ReplyBatch(SagaStore store, Reply reply) implements JointHandler {
     /** A reply is in time if it is in the queue before the timeout, even if a batch has left it over. */
     @Override
     public @Nullable Predicate<Message<?>> mustFollow(Message<?> message) {
-        var saga = message.data() instanceof SagaTimeout ? sagaOf(message) : null;
+        var saga = SagaTimeout.in(message) != null ? sagaOf(message) : null;
         return saga == null ? null : earlier -> saga.equals(sagaOf(earlier));
     }
 

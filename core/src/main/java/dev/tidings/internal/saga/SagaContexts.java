@@ -66,7 +66,11 @@ public final class SagaContexts {
                 .build();
     }
 
-    private Map<String, String> read(UUID saga, Connection transaction) throws SQLException {
+    Propagation propagation() {
+        return propagation;
+    }
+
+    Map<String, String> read(UUID saga, Connection transaction) throws SQLException {
         var kept = answers.open(transaction, saga.toString(), STEP).done();
         if (kept == null) return Map.of();
         var json = kept.data().strip();

@@ -20,6 +20,7 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
     private final int version;
     private final Class<S> state;
     private final Frame<S> frame;
+    private final List<Node.WaitStep<S>> waitSteps;
 
     /**
      * How an instance begins and ends.
@@ -44,6 +45,10 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
         this.version = version;
         this.state = state;
         this.frame = frame;
+        this.waitSteps = steps().leaves()
+                .flatMap(leaf ->
+                        leaf instanceof Node.WaitStep<S> step ? Stream.of(step) : Stream.<Node.WaitStep<S>>empty())
+                .toList();
     }
 
     /** @throws ConfigurationException if the name or the version is invalid */
@@ -144,14 +149,34 @@ public final class SagaDefinition<S extends Record> extends StepList<S, Saga<S>>
                 .orElseThrow(() -> new IllegalStateException(this + " has no step " + step));
     }
 
+    List<Node.WaitStep<S>> waitSteps() {
+        return waitSteps;
+    }
+
+    /** Returns null if no waiting step has this name. */
+    Node.@Nullable WaitStep<S> waitStep(String step) {
+        for (var each : waitSteps) if (each.name().equals(step)) return each;
+        return null;
+    }
+
+    /** Returns the classes of the events that its steps wait for. */
+    List<Class<?>> awaited() {
+        return waitSteps.stream()
+                .flatMap(step -> step.options().events().stream())
+                .distinct()
+                .toList();
+    }
+
     @Override
     public Class<?> startEvent() {
         return start().event();
     }
 
-    /** Returns the types of all messages that the saga sends, publishes or begins with. */
+    /** Returns the types of all messages that the saga sends, publishes, waits for or begins with. */
     Set<Class<?>> published() {
         var all = sent();
+        all.addAll(awaited());
+        if (!awaited().isEmpty()) all.add(WaitSignal.class);
         if (frame.start() != null) all.add(frame.start().event()); // usually an event of the same application
         return all;
     }

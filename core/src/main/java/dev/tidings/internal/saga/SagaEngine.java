@@ -14,6 +14,7 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,7 @@ public final class SagaEngine {
     private final SagaStore store;
     private final SagaClock clock;
     private final SagaContexts contexts;
+    private final VersionWaits.Parts waits;
     private final SagaTimers timers;
     private final TimeOrderedIds ids;
     private final boolean mayShare;
@@ -48,6 +51,8 @@ public final class SagaEngine {
      */
     public record Parts(
             SagaStore store,
+            @Nullable SagaWaits waits,
+            MessageTypes types,
             Answers answers,
             Horizon horizon,
             MessageFormat format,
@@ -64,13 +69,21 @@ public final class SagaEngine {
                 new TimeOrderedIds(parts.environment()::now, parts.environment().random());
         this.contexts = new SagaContexts(
                 parts.answers(), parts.unitOfWork().interception().propagation(), parts.source());
-        var working = new SagaProcess.Parts(store, parts.horizon(), parts.format(), clock, parts.source());
+        this.waits = new VersionWaits.Parts(parts.waits(), parts.format(), parts.types(), contexts);
+        var working = new SagaProcess.Parts(store, parts.horizon(), parts.format(), clock, parts.source(), contexts);
         for (var saga : definitions) add(SagaDefinition.of(saga), working, parts.environment());
-        this.timers = new SagaTimers(sagas, clock, contexts, parts);
+        var waiting = sagas.values().stream()
+                .flatMap(versions -> versions.all().stream())
+                .flatMap(process -> process.waits().declared().stream())
+                .toList();
+        var upkeep = waiting.isEmpty() ? null : new WaitUpkeep(waits.store(), waiting, parts.environment());
+        this.timers = new SagaTimers(sagas, clock, contexts, upkeep, parts);
     }
 
     /** @throws ConfigurationException if a definition is invalid; the message names the remedy */
-    public static SagaEngine of(Collection<Saga<?>> definitions, Parts parts) {
+    public static SagaEngine of(Collection<Saga<?>> definitions, @Nullable Duration retention, Parts parts) {
+        if (retention != null)
+            for (var saga : definitions) SagaRules.requireRetention(SagaDefinition.of(saga), retention);
         return new SagaEngine(definitions, parts);
     }
 
@@ -78,13 +91,13 @@ public final class SagaEngine {
         SagaRules.require(saga);
         var machine = new SagaMachine<>(saga, environment.random());
         sagas.computeIfAbsent(saga.name(), name -> new SagaVersions(name, store, contexts, ids))
-                .add(new SagaProcess<>(saga, machine, parts));
+                .add(new SagaProcess<>(saga, machine, new VersionWaits(saga, waits), parts));
     }
 
-    /** Returns the subscriptions for start events and for replies. */
-    public List<Subscription> subscriptions(MessageTypes types) {
+    /** Returns the subscriptions for start events, awaited events and replies. */
+    public List<Subscription> subscriptions() {
         return sagas.values().stream()
-                .flatMap(versions -> versions.subscriptions(mayShare, types).stream())
+                .flatMap(versions -> versions.subscriptions(mayShare, waits).stream())
                 .toList();
     }
 

@@ -31,6 +31,17 @@ sealed interface SagaEvent {
         }
     }
 
+    /**
+     * An event has come for a waiting step.
+     *
+     * @param choice its index among the events of the step
+     * @param position among the kept events
+     */
+    record Arrived(String step, int choice, Object event, long position) implements SagaEvent {}
+
+    /** The {@link SagaTimeout} of a waiting step has come back. */
+    record WaitRanOut(String step) implements SagaEvent {}
+
     /** The {@link SagaTimeout} of the whole saga has come back. */
     record DeadlinePassed() implements SagaEvent {}
 

@@ -62,8 +62,7 @@ record SagaInstance<S>(
         if (status.hasEnded()) return null;
         var due = deadline;
         for (var step : steps.values()) {
-            var until =
-                    step instanceof StepState.Active active ? active.waiting().until() : null;
+            var until = step.due();
             if (until != null && (due == null || until.isBefore(due))) due = until;
         }
         return due;

@@ -25,7 +25,12 @@ public final class SagaOutline {
     }
 
     public List<String> queues() {
-        return List.of(SagaQueues.starts(saga.name()), SagaQueues.replies(saga));
+        return List.of(SagaQueues.starts(saga.name()), SagaQueues.replies(saga), SagaQueues.events(saga.name()));
+    }
+
+    /** Returns the events that its steps wait for. */
+    public List<Class<?>> awaited() {
+        return saga.awaited();
     }
 
     /** Returns the commands, and the events with which the saga ends. */

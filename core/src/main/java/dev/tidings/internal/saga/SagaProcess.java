@@ -13,13 +13,11 @@ import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.internal.saga.StepState.Active;
-import dev.tidings.internal.text.KeyText;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.saga.LocalChange;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.StepPhase;
 import dev.tidings.spi.InvalidMessageException;
-import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
@@ -49,22 +47,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class SagaProcess<S extends Record> {
 
-    private static final int LONGEST_KEY = 255;
-
     private static final Duration LONGEST_GRACE = Duration.ofSeconds(30);
 
     private final SagaDefinition<S> saga;
     private final SagaMachine<S> machine;
+    private final VersionWaits waits;
     private final Parts parts;
     private final Map<String, Set<Class<?>>> replies = new HashMap<>();
     private final Map<String, Set<Class<?>>> undoings = new HashMap<>();
 
     /** The parts that all sagas share. */
-    record Parts(SagaStore store, Horizon horizon, MessageFormat format, SagaClock clock, URI source) {}
+    record Parts(
+            SagaStore store,
+            Horizon horizon,
+            MessageFormat format,
+            SagaClock clock,
+            URI source,
+            SagaContexts contexts) {}
 
-    SagaProcess(SagaDefinition<S> saga, SagaMachine<S> machine, Parts parts) {
+    SagaProcess(SagaDefinition<S> saga, SagaMachine<S> machine, VersionWaits waits, Parts parts) {
         this.saga = saga;
         this.machine = machine;
+        this.waits = waits;
         this.parts = parts;
         saga.commandSteps().forEach(step -> {
             replies.put(step.name(), recordsOf(MessageTypes.repliesTo(step.command())));
@@ -76,6 +80,10 @@ final class SagaProcess<S extends Record> {
 
     SagaDefinition<S> saga() {
         return saga;
+    }
+
+    VersionWaits waits() {
+        return waits;
     }
 
     /** Returns whether an instance has this version. */
@@ -103,7 +111,7 @@ final class SagaProcess<S extends Record> {
     <E> boolean begin(UUID id, SagaDefinition.Start<E, S> start, Message<? extends E> message, Transaction tx)
             throws Exception {
         var event = message.data();
-        var key = requireKey(start.key().apply(event));
+        var key = SagaKeys.require(start.key().apply(event), saga);
         var reservation = new Reservation(id, key, start.state().apply(event), message, tx);
         SagaMachine.Decision<S> decision;
         try {
@@ -116,8 +124,10 @@ final class SagaProcess<S extends Record> {
         var entry = new Entry(message.type(), message.id(), null, after.changesSince(Map.of()));
         boolean isKept =
                 reservation.made ? parts.store().change(tx.connection(), kept, entry) : store(kept, entry, message, tx);
-        if (isKept) carryOut(after, decision.effects(), tx);
-        return isKept;
+        if (!isKept) return false;
+        parts.contexts().keep(id, message, tx);
+        carryOut(after, decision.effects(), tx);
+        return true;
     }
 
     /** Stores a new instance, unless its key exists. Refuses a start event whose instance may have been deleted. */
@@ -125,19 +135,6 @@ final class SagaProcess<S extends Record> {
         if (!parts.store().begin(tx.connection(), kept, entry)) return false;
         parts.horizon().requireRemembered("the start event", start.id(), tx::connection);
         return true;
-    }
-
-    private String requireKey(@Nullable Object key) {
-        var text = key == null ? "" : key.toString();
-        if (text.isEmpty() || text.length() > LONGEST_KEY)
-            throw new InvalidMessageException(
-                    Reason.INVALID_DATA, "the key of " + saga + " must have 1 to " + LONGEST_KEY + " characters");
-        var fault = key == null ? null : KeyText.faultOf(key);
-        if (text.codePoints().anyMatch(each -> each == 0 || Character.getType(each) == Character.SURROGATE))
-            fault = "a database cannot store NUL or an unpaired surrogate. Remove it";
-        if (fault != null)
-            throw new InvalidMessageException(Reason.INVALID_DATA, "the key of " + saga + " is unfit: " + fault);
-        return text;
     }
 
     /** Refuses a state that cannot be read again, because the saga could never continue. */
@@ -209,13 +206,15 @@ final class SagaProcess<S extends Record> {
     }
 
     /**
-     * Sends the deadline once more, a little later, if it has waited in the queue. Earlier replies have waited with it,
-     * and other threads may be handling them just now.
+     * Sends the deadline, or the timeout of a wait for an event, once more if it comes late. Earlier messages have waited
+     * with it, and other threads may be handling them just now.
      *
-     * @return false if the deadline applies now
+     * @return false if it applies now
      */
-    boolean defersDeadline(KeptSaga kept, ReturnAddress address, SagaTimeout timeout, Transaction tx) {
-        if (!timeout.wholeSaga() || address.attempt() > 0 || kept.status() != SagaStatus.RUNNING) return false;
+    boolean defers(KeptSaga kept, ReturnAddress address, SagaTimeout timeout, Transaction tx) {
+        var wait = saga.waitStep(address.step());
+        if (!timeout.wholeSaga() && (wait == null || !wait.isForEvent())) return false;
+        if (address.attempt() > 0 || kept.status() != SagaStatus.RUNNING) return false;
         var waited = Duration.between(timeout.ranOutAt(), parts.clock().now());
         if (waited.compareTo(Transition.STANDSTILL) <= 0) return false;
         var last = new ReturnAddress(address.queue(), address.saga(), address.step(), 1, false, 0);
@@ -286,7 +285,7 @@ final class SagaProcess<S extends Record> {
         return (change, state) -> change.make(state, tx);
     }
 
-    private void carryOut(SagaInstance<S> after, List<Effect> effects, Transaction tx) {
+    private void carryOut(SagaInstance<S> after, List<Effect> effects, Transaction tx) throws SQLException {
         for (var effect : effects) {
             switch (effect) {
                 case Effect.Send(var sent, var round, var command) ->
@@ -294,6 +293,7 @@ final class SagaProcess<S extends Record> {
                             (Record) command,
                             address(after, sent, round)
                                     .onto(PublishOptions.none().id(messageId(after.id(), sent))));
+                case Effect.OfWait ofWait -> waits.carryOut(after.id(), ofWait, tx);
                 case Effect.Publish(var event) ->
                     tx.publish(event, PublishOptions.none().id(after.id() + ".end"));
                 case Effect.Remind(var sent) ->
@@ -346,6 +346,9 @@ final class SagaProcess<S extends Record> {
 
     private static boolean fits(Node.Leaf<?> leaf, KeptProgress.Step reached) {
         if (!leaf.name().equals(reached.name())) return false;
+        if (StepState.Awaiting.isIn(reached))
+            return leaf instanceof Node.WaitStep<?> wait
+                    && wait.isForEvent() == StepState.Awaiting.isForEventIn(reached);
         if (!(leaf instanceof Node.CommandStep<?, ?> step)) return reached.commands() == 0;
         return step.step().compensation() != null || !reached.phase().equals(StepPhase.COMPENSATING.name());
     }

@@ -12,6 +12,15 @@ final class SagaQueues {
 
     /** Returns the queue for replies to one version. An application without this version must not get them. */
     static String replies(SagaDefinition<?> saga) {
-        return "saga." + saga.name() + "." + saga.version() + ".replies";
+        return replies(saga.name(), saga.version());
+    }
+
+    static String replies(String saga, int version) {
+        return "saga." + saga + "." + version + ".replies";
+    }
+
+    /** Returns the queue for awaited events. All versions share it, so that a retired one leaves no bound queue. */
+    static String events(String saga) {
+        return "saga." + saga + ".events";
     }
 }

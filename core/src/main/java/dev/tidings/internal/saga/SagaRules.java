@@ -3,6 +3,7 @@ package dev.tidings.internal.saga;
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.saga.Node.CommandStep;
 import dev.tidings.internal.saga.Node.Leaf;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -25,6 +26,16 @@ final class SagaRules {
         rules.require(saga.steps(), false);
     }
 
+    /** @throws ConfigurationException if participants with this retention would refuse the commands after the waits */
+    static void requireRetention(SagaDefinition<?> saga, Duration retention) {
+        var waits = new WaitTimes(saga).total();
+        if (waits.compareTo(retention) >= 0 && saga.commandSteps().findAny().isPresent())
+            throw new SagaRules(saga)
+                    .broken("can wait for " + waits.toDays() + " days, but the retention is " + retention.toDays()
+                            + " days. A participant refuses the commands of a saga that is older than its retention."
+                            + " Set a longer retention here and in each participant.");
+    }
+
     private void require(Node<?> node, boolean parallel) {
         switch (node) {
             case Node.Sequence<?> sequence -> sequence.nodes().forEach(each -> require(each, parallel));
@@ -36,6 +47,7 @@ final class SagaRules {
 
     private void require(Leaf<?> leaf, boolean parallel) {
         if (!names.add(leaf.name())) throw broken("has two steps named " + leaf.name() + ". Give one another name.");
+        if (leaf instanceof Node.WaitStep<?> wait && wait.isForEvent()) requireComplete(wait);
         if (!(leaf instanceof CommandStep<?, ?> command)) return;
         var step = command.step();
         switch (step.undoing()) {
@@ -53,8 +65,27 @@ final class SagaRules {
         }
     }
 
+    private void requireComplete(Node.WaitStep<?> step) {
+        var options = step.options();
+        if (options.choices().isEmpty())
+            throw broken("has no event in step " + step.name() + ". Add .on(…), or use .sleep(…).");
+        if (options.limit() == null)
+            throw broken("does not say how long step " + step.name()
+                    + " waits. Add .timeout(…), .timeoutAt(…) or .withoutTimeout().");
+        var unknown = new WaitTimes(saga).unknownBefore(step);
+        if (unknown != null && options.keep() == null)
+            throw broken(
+                    "cannot tell how long to keep early events for step " + step.name() + ", because the earlier step "
+                            + unknown + " has no fixed duration. Add .keepEarlyEvents(…) to " + step.name() + ".");
+        requireFallback(step, options.otherwise() != null);
+    }
+
     private void requireAnswer(CommandStep<?, ?> step) {
-        if (!irreversible.isEmpty() && step.step().otherwise() == null)
+        requireFallback(step, step.step().otherwise() != null);
+    }
+
+    private void requireFallback(Leaf<?> step, boolean hasFallback) {
+        if (!irreversible.isEmpty() && !hasFallback)
             throw broken("cannot undo step " + irreversible + " if the later step " + step.name()
                     + " fails. Add .otherwise(…) to the later step, or put " + step.name() + " first.");
     }

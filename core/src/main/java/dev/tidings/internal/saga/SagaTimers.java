@@ -61,13 +61,20 @@ final class SagaTimers {
     private final SagaClock clock;
     private final SagaContexts contexts;
     private final OutboxLooks looks;
+    private final @Nullable WaitUpkeep upkeep;
     private final UnitOfWork unitOfWork;
     private final HandlerWatch watch;
     private final FailurePauses setbacks = new FailurePauses(LONGEST_SLEEP, LONGEST_AFTER_FAILURE);
     private final BackgroundTask task;
     private volatile String underWay = LOOK;
 
-    SagaTimers(Map<String, SagaVersions> sagas, SagaClock clock, SagaContexts contexts, SagaEngine.Parts parts) {
+    SagaTimers(
+            Map<String, SagaVersions> sagas,
+            SagaClock clock,
+            SagaContexts contexts,
+            @Nullable WaitUpkeep upkeep,
+            SagaEngine.Parts parts) {
+        this.upkeep = upkeep;
         this.sagas = sagas;
         this.definitions = sagas.values().stream()
                 .flatMap(versions -> versions.all().stream())
@@ -80,10 +87,11 @@ final class SagaTimers {
         this.looks = new OutboxLooks(sagas, clock, parts);
         this.unitOfWork = parts.unitOfWork();
         this.watch = parts.watch();
-        this.task = BackgroundTask.onOwnThread("tidings-sagas", parts.environment(), setbacks, this::wakeThoseDue);
+        this.task = BackgroundTask.onOwnThread("tidings-sagas", parts.environment(), setbacks, this::pass);
     }
 
     void start() {
+        if (upkeep != null) upkeep.goOn(); // older instances must know the steps before a saga begins with them
         task.start();
     }
 
@@ -100,6 +108,11 @@ final class SagaTimers {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the caller waits no longer
         }
+    }
+
+    private Duration pass() throws SQLException {
+        var sleep = wakeThoseDue();
+        return upkeep != null && !task.isStopping() && upkeep.goOn() ? SHORTEST_SLEEP : sleep;
     }
 
     private Duration wakeThoseDue() throws SQLException {

@@ -1,7 +1,5 @@
 package dev.tidings.internal.saga;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
@@ -10,16 +8,10 @@ import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
-import dev.tidings.internal.consumer.pipeline.KeptContext;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.publish.BinaryHeaders;
-import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.publish.TimeOrderedIds;
-import dev.tidings.internal.publish.UnitOfWork;
-import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.saga.Saga;
-import dev.tidings.spi.InvalidMessageException;
-import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.SagaStore;
@@ -29,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -87,14 +78,18 @@ final class SagaVersions {
     }
 
     /**
-     * Returns subscriptions without an inbox, because the state of a saga detects duplicates.
+     * Returns the subscriptions. Starts and replies need no inbox, because the state of a saga detects duplicates.
      *
      * @param mayShare false if interceptors or a context surround each transaction
      */
-    List<Subscription> subscriptions(boolean mayShare, MessageTypes types) {
+    List<Subscription> subscriptions(boolean mayShare, VersionWaits.Parts waits) {
         var all = new ArrayList<Subscription>();
-        all.add(fittedTo(types, starts(versions.lastEntry().getValue(), mayShare)));
-        for (var process : versions.values()) all.add(replies(process, mayShare));
+        all.add(fittedTo(waits.types(), starts(versions.lastEntry().getValue(), mayShare)));
+        boolean awaits =
+                all().stream().anyMatch(process -> !process.saga().awaited().isEmpty());
+        var events = awaits ? new AwaitedEvents(List.copyOf(all()), waits) : null;
+        if (events != null) all.add(events.subscription());
+        for (var process : versions.values()) all.add(replies(process, events, mayShare));
         return all;
     }
 
@@ -142,100 +137,23 @@ final class SagaVersions {
             logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));
             return;
         }
-        contexts.keep(id, message, tx);
+
         logging.execute(() -> log.info("{} {} began with {}", newest.saga(), id, message));
     }
 
-    private Subscription replies(SagaProcess<?> process, boolean mayShare) {
+    private Subscription replies(SagaProcess<?> process, @Nullable AwaitedEvents events, boolean mayShare) {
         Set<Class<?>> replies = new HashSet<>(Set.of(SagaTimeout.class, NothingToUndo.class));
         replies.addAll(process.replies());
         var subscription =
                 QueueSubscription.of(SagaQueues.replies(process.saga())).atLeastOnce();
-        for (var reply : replies) subscription = subscription.on(reply, new Replies(process));
-        var batch = new ReplyBatch(store, (locked, reply, tx, logging) -> replied(process, locked, reply, tx, logging));
-        return mayShare ? batched(subscription, process, batch) : subscription;
-    }
-
-    /** Handles the replies to one version, each in the context of its saga. */
-    private final class Replies implements MessageHandler<Object>, KeptContext {
-
-        private final SagaProcess<?> process;
-
-        Replies(SagaProcess<?> process) {
-            this.process = process;
+        if (events != null) {
+            replies.addAll(Set.of(WaitSignal.Look.class, WaitSignal.TimeIsUp.class));
+            subscription = subscription.keptBy(
+                    WaitSignal.Handover.class,
+                    (message, incoming, tx) -> events.takeOver((WaitSignal.Handover) message.data(), tx));
         }
-
-        @Override
-        public <T> Message<T> restored(Message<T> reply, UnitOfWork unitOfWork) throws Exception {
-            var address = ReturnAddress.of(reply);
-            return address == null ? reply : contexts.restored(reply, id(address), unitOfWork);
-        }
-
-        @Override
-        public void on(Message<Object> reply, Transaction tx) throws Exception {
-            replied(process, reply, tx);
-        }
-    }
-
-    private void replied(SagaProcess<?> process, Message<?> message, Transaction tx) throws Exception {
-        var address = ReturnAddress.of(message);
-        if (address == null) throw invalid("the reply does not name its saga");
-        replied(process, store.lock(tx.connection(), id(address)), message, tx, Runnable::run);
-    }
-
-    private void replied(
-            SagaProcess<?> process,
-            SagaStore.@Nullable Locked locked,
-            Message<?> message,
-            Transaction tx,
-            Executor logging)
-            throws Exception {
-        var address = requireNonNull(ReturnAddress.of(message));
-        if (locked == null || !process.isOf(locked.saga())) {
-            logging.execute(() -> log.info("reply ignored, {}; there is no saga {}", message, address.saga()));
-            return;
-        }
-        process.requireSteps(locked.saga()); // first, or the reply to a missing step would look invalid
-        if (message.data() instanceof SagaTimeout timeout
-                && process.defersDeadline(locked.saga(), address, timeout, tx)) {
-            log.info(
-                    "deadline deferred, {}; earlier replies to {} {} come first", message, process.saga(), id(address));
-            return;
-        }
-        var after = process.advance(
-                locked.saga(), cause(process, address, message), cause(message, address), message.id(), tx);
-        if (after == null)
-            logging.execute(() -> log.info(
-                    "reply ignored, {}; it is late or a duplicate for {} {}", message, process.saga(), address.saga()));
-        else logging.execute(() -> SagaLog.moved(locked.saga(), after, message));
-    }
-
-    private static SagaEvent cause(SagaProcess<?> process, ReturnAddress address, Message<?> message) {
-        var sent = new Sent(address.step(), address.attempt(), address.undoes());
-        if (message.data() instanceof SagaTimeout(var wholeSaga, var ranOutAt))
-            return wholeSaga ? new SagaEvent.DeadlinePassed() : new SagaEvent.TimedOut(sent, ranOutAt);
-        var reply = (Record) requireNonNull(message.data());
-        if (!process.isAnswer(sent, reply))
-            throw invalid(message.type() + " does not answer step " + sent.step() + " of " + process.saga());
-        return new SagaEvent.Replied(sent, reply);
-    }
-
-    private static String cause(Message<?> message, ReturnAddress address) {
-        if (!(message.data() instanceof SagaTimeout timeout)) return message.type();
-        return timeout.wholeSaga()
-                ? "the deadline"
-                : "no answer to command " + address.attempt() + " of " + address.step();
-    }
-
-    private static UUID id(ReturnAddress address) {
-        try {
-            return UUID.fromString(address.saga());
-        } catch (IllegalArgumentException e) {
-            throw new InvalidMessageException(Reason.INVALID_ENVELOPE, "the id of its saga is not a UUID", e);
-        }
-    }
-
-    private static InvalidMessageException invalid(String why) {
-        return new InvalidMessageException(Reason.INVALID_ENVELOPE, why);
+        var handler = new SagaReplies(process, store, contexts);
+        for (var reply : replies) subscription = subscription.on(reply, handler);
+        return mayShare ? batched(subscription, process, new ReplyBatch(store, handler::replied)) : subscription;
     }
 }

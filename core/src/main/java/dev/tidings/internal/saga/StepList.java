@@ -5,8 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.Command;
 import dev.tidings.ConfigurationException;
 import dev.tidings.saga.LocalChange;
+import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Step;
 import dev.tidings.saga.Steps;
+import dev.tidings.saga.Wait;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -54,6 +58,24 @@ abstract class StepList<S, T extends Steps<S, T>> implements Steps<S, T> {
                 checkedName("step", name),
                 requireNonNull(change, "change"),
                 requireNonNull(compensation, "compensation")));
+    }
+
+    @Override
+    public T waitFor(String name, Function<? super S, ?> key, UnaryOperator<Wait<S>> wait) {
+        var options = (WaitDefinition<S>) wait.apply(WaitDefinition.empty());
+        return and(new Node.WaitStep<>(checkedName("step", name), requireNonNull(key, "key"), options));
+    }
+
+    @Override
+    public T sleep(String name, Duration time) {
+        var options = WaitDefinition.<S>empty().timeout(time, Outcome::proceed);
+        return and(new Node.WaitStep<>(checkedName("step", name), null, options));
+    }
+
+    @Override
+    public T sleepUntil(String name, Function<? super S, Instant> time) {
+        var options = WaitDefinition.<S>empty().timeoutAt(time, Outcome::proceed);
+        return and(new Node.WaitStep<>(checkedName("step", name), null, options));
     }
 
     @Override

@@ -53,7 +53,7 @@ sealed interface StepState {
         }
     }
 
-    /** A step without a command under way. */
+    /** A step that has ended. */
     record Settled(String name, StepPhase phase, History history) implements StepState {}
 
     /**
@@ -97,10 +97,60 @@ sealed interface StepState {
         }
     }
 
+    /**
+     * A step that waits for an event or a time.
+     *
+     * @param wakeAt the end of the wait; after a reminder, when that message counts as lost. Null for never
+     * @param reminders how often the saga has sent itself the timeout
+     */
+    record Awaiting(
+            String name,
+            boolean isForEvent,
+            Instant since,
+            @Nullable Instant wakeAt,
+            int reminders) implements StepState {
+
+        private static final String EVENT = "EVENT";
+        private static final String TIME = "TIME";
+
+        static boolean isIn(KeptProgress.Step kept) {
+            return isForEventIn(kept) || TIME.equals(kept.waitingFor());
+        }
+
+        static boolean isForEventIn(KeptProgress.Step kept) {
+            return EVENT.equals(kept.waitingFor());
+        }
+
+        @Override
+        public StepPhase phase() {
+            return StepPhase.RUNNING;
+        }
+
+        @Override
+        public History history() {
+            return new History(0, reminders, 0, false, false);
+        }
+
+        boolean isDue(Instant now) {
+            return wakeAt != null && !wakeAt.isAfter(now);
+        }
+    }
+
+    /** Returns when the step continues without a message, or null for never. */
+    default @Nullable Instant due() {
+        return switch (this) {
+            case Settled settled -> null;
+            case Active active -> active.waiting().until();
+            case Awaiting wait -> wait.wakeAt();
+        };
+    }
+
     /** Returns the state as the store keeps it. */
     default KeptProgress.Step kept() {
         return switch (this) {
             case Settled settled -> kept(null, null, null, false);
+            case Awaiting wait ->
+                kept(wait.since(), wait.isForEvent() ? Awaiting.EVENT : Awaiting.TIME, wait.wakeAt(), false);
             case Active active -> {
                 var waiting = active.waiting();
                 yield switch (waiting) {
@@ -139,6 +189,8 @@ sealed interface StepState {
         if (phase != StepPhase.RUNNING && phase != StepPhase.COMPENSATING)
             return new Settled(kept.name(), phase, history);
         var sentAt = requireNonNullElse(kept.sentAt(), Instant.EPOCH);
+        if (Awaiting.isIn(kept))
+            return new Awaiting(kept.name(), Awaiting.isForEventIn(kept), sentAt, kept.wakeAt(), kept.unanswered());
         return new Active(kept.name(), phase == StepPhase.COMPENSATING, history, sentAt, waiting(kept));
     }
 

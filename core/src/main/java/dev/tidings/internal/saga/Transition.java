@@ -25,7 +25,7 @@ final class Transition<S extends Record> {
     static final Duration STANDSTILL = Duration.ofSeconds(1);
 
     /** A reminder that has not come back by then is lost, and is sent again. */
-    private static final Duration REMINDER_LOST = Duration.ofMinutes(10);
+    static final Duration REMINDER_LOST = Duration.ofMinutes(10);
 
     /** Each look for a command in the outbox costs a write, even while the broker is down. */
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(30);
@@ -36,6 +36,7 @@ final class Transition<S extends Record> {
     private final Draft<S> draft;
     private final ForwardWalker<S> forward;
     private final BackwardWalker<S> backward;
+    private final WaitTransition<S> waits;
 
     Transition(Draft<S> draft, Instant now, RandomGenerator random) {
         this.saga = draft.saga();
@@ -44,6 +45,7 @@ final class Transition<S extends Record> {
         this.draft = draft;
         this.forward = new ForwardWalker<>(draft);
         this.backward = new BackwardWalker<>(draft);
+        this.waits = new WaitTransition<>(draft, now);
     }
 
     boolean apply(SagaEvent event) throws Exception {
@@ -54,6 +56,8 @@ final class Transition<S extends Record> {
             }
             case SagaEvent.Replied(var to, var reply) -> replied(to, reply);
             case SagaEvent.TimedOut(var sent, var ranOutAt) -> timedOut(sent, ranOutAt);
+            case SagaEvent.Arrived arrived -> waits.arrived(arrived);
+            case SagaEvent.WaitRanOut(var step) -> waits.ranOut(step);
             case SagaEvent.DeadlinePassed() -> turned("its deadline has passed");
             case SagaEvent.Woken(var waiting) -> woken(waiting);
             case SagaEvent.Cancelled(var why) -> {
@@ -190,7 +194,7 @@ final class Transition<S extends Record> {
 
     /** @param waiting commands that are still in the outbox */
     private boolean woken(Set<Sent> waiting) {
-        boolean changed = false;
+        boolean changed = waits.woken();
         for (var step : saga.commandSteps().toList()) {
             var active = draft.active(step);
             if (active == null || !active.isDue(now)) continue;
@@ -234,7 +238,7 @@ final class Transition<S extends Record> {
         if (deadline == null || deadline.isAfter(now)) return false;
         boolean matters = draft.status() == SagaStatus.RUNNING && !draft.isPastReturn();
         draft.deadline(matters ? now.plus(REMINDER_LOST) : null);
-        if (matters) draft.add(new Effect.RemindOfDeadline());
+        if (matters && !waits.remindedOfDeadline(deadline)) draft.add(new Effect.RemindOfDeadline());
         return true;
     }
 
@@ -262,7 +266,7 @@ final class Transition<S extends Record> {
 
     private boolean sentAgain() {
         if (draft.status() == SagaStatus.STUCK) return false;
-        boolean any = false;
+        boolean any = waits.sentAgain();
         for (var step : saga.commandSteps().toList()) {
             var active = draft.active(step);
             if (active == null) continue;

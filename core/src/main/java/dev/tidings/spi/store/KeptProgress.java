@@ -45,7 +45,7 @@ public record KeptProgress(
      * @param round how often a person restarted the compensation
      * @param uncertain whether a command without an answer may have taken effect
      * @param done whether the participant has confirmed the step
-     * @param sentAt when the last command was sent; null if none is under way
+     * @param sentAt when the last command was sent, or the wait began; null if neither is under way
      * @param waitingFor what the step waits for; null if it waits for nothing
      * @param wakeAt when the step continues without a message; null for never
      * @param extended whether the timeout was extended once after a standstill

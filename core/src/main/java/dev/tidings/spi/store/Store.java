@@ -110,4 +110,9 @@ public interface Store {
     default @Nullable TroubleRecords troubles() {
         return null;
     }
+
+    /** Returns the waits of sagas. Default null: the store supports no steps that wait. */
+    default @Nullable SagaWaits sagaWaits() {
+        return null;
+    }
 }

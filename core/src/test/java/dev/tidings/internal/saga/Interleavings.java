@@ -259,6 +259,7 @@ final class Interleavings {
             after = switch (order) {
                 case Effect.Send(var sent, var round, var command) ->
                     after.with(new Mail.ToParticipant(sent, round, command));
+                case Effect.OfWait wait -> throw new IllegalStateException("these sagas have no waiting step");
                 case Effect.Remind(var sent) -> after.with(new Mail.Timeout(sent));
                 case Effect.RemindOfDeadline() -> after.with(new Mail.Deadline(new Sent("whole", 0, false)));
                 case Effect.Publish(var event) ->

@@ -26,6 +26,8 @@ final class TestTables {
             "saga",
             "saga_transition",
             "saga_participation",
+            "saga_wait",
+            "saga_event",
             "event",
             "event_stream",
             "event_appended",

@@ -94,7 +94,7 @@ public final class BareMessages {
                     "alwaysBare, idFrom, subjectFrom and assumeSource apply only to bare messages. Say where their type is, with"
                             + " typeFrom(…) or the property type-from.");
         var bare = new BareMessages(subscription, handled, rules, format, environment);
-        bare.requireGuarantees();
+        if (!rules.isTolerant()) bare.requireGuarantees();
         // A format that cannot read fields refuses now, and not at the first message.
         format.fields(
                 new IncomingMessage(subscription.queue(), "", "", MessageProperties.none(), new byte[0]), Set.of());
@@ -199,7 +199,7 @@ public final class BareMessages {
         if (kept != null) return kept.id();
         var found = id == null ? null : id.in(incoming, fields);
         if (found != null) return found;
-        if (subscription.isOnce())
+        if (id != null && subscription.isOnce())
             throw invalid("the id of " + LogText.of(name) + " is missing: " + id + " has no text or whole number, so"
                     + " a duplicate cannot be detected. Correct the publisher or idFrom(…) of the subscription, or"
                     + " choose atLeastOnce()");

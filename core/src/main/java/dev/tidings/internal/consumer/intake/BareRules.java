@@ -19,15 +19,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sources by the class of a type, the latest last; {@code Object} for all others
  * @param isAlways whether attributes in headers are ignored
+ * @param isTolerant whether bare messages may lack the id and the subject that the subscription needs
  */
 public record BareRules(
         @Nullable Place type,
         @Nullable Place id,
         @Nullable Place subject,
         Map<Class<?>, URI> sources,
-        boolean isAlways) {
+        boolean isAlways,
+        boolean isTolerant) {
 
-    public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false);
+    public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false, false);
 
     static final String ANY_TYPE = "";
 
@@ -35,16 +37,20 @@ public record BareRules(
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
     }
 
+    public static BareRules tolerating(Place type) {
+        return new BareRules(type, null, null, Map.of(), false, true);
+    }
+
     public BareRules type(Place place) {
-        return new BareRules(requireNonNull(place, "place"), id, subject, sources, isAlways);
+        return new BareRules(requireNonNull(place, "place"), id, subject, sources, isAlways, isTolerant);
     }
 
     public BareRules id(Place place) {
-        return new BareRules(type, requireNonNull(place, "place"), subject, sources, isAlways);
+        return new BareRules(type, requireNonNull(place, "place"), subject, sources, isAlways, isTolerant);
     }
 
     public BareRules subject(Place place) {
-        return new BareRules(type, id, requireNonNull(place, "place"), sources, isAlways);
+        return new BareRules(type, id, requireNonNull(place, "place"), sources, isAlways, isTolerant);
     }
 
     public BareRules source(URI source, Class<?>... types) {
@@ -53,11 +59,11 @@ public record BareRules(
         var more = new LinkedHashMap<>(sources);
         if (types.length == 0) more.put(Object.class, source);
         for (var each : types) more.putLast(each, source);
-        return new BareRules(type, id, subject, more, isAlways);
+        return new BareRules(type, id, subject, more, isAlways, isTolerant);
     }
 
     public BareRules always() {
-        return new BareRules(type, id, subject, sources, true);
+        return new BareRules(type, id, subject, sources, true, isTolerant);
     }
 
     /** Returns the sources by the name of a type; {@link #ANY_TYPE} stands for all others. */
@@ -79,7 +85,8 @@ public record BareRules(
                 either(id, other.id, "idFrom", queue),
                 either(subject, other.subject, "subjectFrom", queue),
                 both,
-                isAlways || other.isAlways);
+                isAlways || other.isAlways,
+                isTolerant && other.isTolerant);
     }
 
     private static <T> @Nullable T either(@Nullable T one, @Nullable T other, String setting, String queue) {

@@ -254,7 +254,7 @@ public final class BatchRunner {
                 ? own
                 : handlers.of(message)
                         .handler() // a batched subscription has no breaker
-                        .by(BreakerGate.Permit.FREE, item.inbound().incoming().properties());
+                        .by(BreakerGate.Permit.FREE, item.inbound().incoming());
         var interception = calls.interception();
         return LogContext.inBatch(
                 message,

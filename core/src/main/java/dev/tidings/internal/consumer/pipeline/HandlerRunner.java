@@ -12,6 +12,7 @@ import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileE
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;
@@ -92,8 +93,10 @@ public final class HandlerRunner {
             throws Exception {
         var bound = handlers.of(message);
         var intent = (MessageHandler<T>) bound.intent();
-        var handler = (MessageHandler<T>) bound.handler()
-                .by(attempt.permit(), attempt.message().incoming().properties());
+        var incoming = bound.isBookkeeping()
+                ? attempt.message().withAttributes()
+                : attempt.message().incoming();
+        var handler = (MessageHandler<T>) bound.handler().by(attempt.permit(), incoming);
         var isSettled = new AtomicBoolean();
         try {
             if (intent != null) call(intent, bound, attempt, content, call);
@@ -118,9 +121,16 @@ public final class HandlerRunner {
             throws Exception {
         new UsedKeys().during(() -> {
             var message = (Message<T>) attempt.message().forHandler(content, null);
-            if (!call.interception().surroundsHandlers()) return transact(handler, message, Interception.NOTHING, call);
+            if (bound.isBookkeeping())
+                return transact(
+                        handler,
+                        message,
+                        Interception.NOTHING,
+                        call.unitOfWork().bookkeeping());
+            if (!call.interception().surroundsHandlers())
+                return transact(handler, message, Interception.NOTHING, call.unitOfWork());
             var seen = inContext(message, bound, attempt, call);
-            return call.intercepted(() -> seen, preparation -> transact(handler, seen, preparation, call));
+            return call.intercepted(() -> seen, preparation -> transact(handler, seen, preparation, call.unitOfWork()));
         });
     }
 
@@ -133,8 +143,9 @@ public final class HandlerRunner {
     }
 
     private static <T> Message<T> transact(
-            MessageHandler<T> handler, Message<T> message, Preparation preparation, HandlerCall call) throws Exception {
-        return call.unitOfWork().call(message.correlation(), tx -> {
+            MessageHandler<T> handler, Message<T> message, Preparation preparation, UnitOfWork unitOfWork)
+            throws Exception {
+        return unitOfWork.call(message.correlation(), tx -> {
             preparation.in(tx);
             handler.on(message, tx);
             return message;

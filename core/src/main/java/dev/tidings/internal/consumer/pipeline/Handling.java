@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
-import dev.tidings.MessageProperties;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.internal.transaction.TransactionSettings;
+import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
@@ -36,25 +36,27 @@ public final class Handling {
             @Nullable MessageHandler<?> intent,
             Guarded handler,
             @Nullable KeptContext context,
-            TransactionSettings settings) {
+            TransactionSettings settings,
+            boolean isBookkeeping) {
 
         Bound(@Nullable MessageHandler<?> intent, Guarded handler) {
-            this(intent, handler, null, TransactionSettings.DEFAULT);
+            this(intent, handler, null, TransactionSettings.DEFAULT, false);
         }
 
         Bound around(UnaryOperator<MessageHandler<?>> wrapping) {
             return new Bound(
                     intent == null ? null : wrapping.apply(intent),
-                    (permit, properties) -> wrapping.apply(handler.by(permit, properties)),
+                    (permit, incoming) -> wrapping.apply(handler.by(permit, incoming)),
                     context,
-                    settings);
+                    settings,
+                    isBookkeeping);
         }
     }
 
     /** Creates the handler for one attempt. The circuit breaker sees only the application's own code. */
     interface Guarded {
-        /** @param properties of the message, with the address for its reply */
-        MessageHandler<?> by(BreakerGate.Permit permit, MessageProperties properties);
+        /** @param incoming the message in bytes, with the address for its reply */
+        MessageHandler<?> by(BreakerGate.Permit permit, IncomingMessage incoming);
     }
 
     /** @param replies null if nothing is answered */
@@ -83,10 +85,17 @@ public final class Handling {
                 : TransactionSettings.DEFAULT;
         return new Handling(
                 (answers, format, allowed) ->
-                        new Bound(null, (permit, properties) -> permit.around(handler), context, settings),
+                        new Bound(null, (permit, incoming) -> permit.around(handler), context, settings, false),
                 UnaryOperator.identity(),
                 null,
                 false);
+    }
+
+    public static Handling keptBy(Bookkeeper keeper) {
+        Guarded handler =
+                (permit, incoming) -> (MessageHandler<Object>) (message, tx) -> keeper.on(message, incoming, tx);
+        var bound = new Bound(null, handler, null, TransactionSettings.DEFAULT, true);
+        return new Handling((answers, format, allowed) -> bound, UnaryOperator.identity(), null, false);
     }
 
     /** @param intent null for none */
@@ -101,12 +110,12 @@ public final class Handling {
                     var kept = requireNonNull(answers, "answers");
                     return new Bound(
                             intent == null ? null : new KeepIntent<C>(intent, kept),
-                            (permit, properties) -> new AnswerCommand<C, R>(
+                            (permit, incoming) -> new AnswerCommand<C, R>(
                                     permit.aroundAnswering(handler),
                                     types,
                                     kept,
                                     format,
-                                    message -> allowed.addressOf(properties, message)));
+                                    message -> allowed.addressOf(incoming.properties(), message)));
                 },
                 UnaryOperator.identity(),
                 replies,

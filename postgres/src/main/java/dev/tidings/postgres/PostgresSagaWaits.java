@@ -1,0 +1,164 @@
+package dev.tidings.postgres;
+
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.store.SagaWaits;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Rows of {@code saga_wait}, {@code saga_event} and {@code saga_wait_step}. The functions explain their locks. */
+final class PostgresSagaWaits implements SagaWaits {
+
+    private static final String OPEN = "select {schema}.saga_wait_open(?, ?, ?, ?, ?, ?::timestamptz)";
+    private static final String NEXT = "select * from {schema}.saga_event_next(?, ?, ?)";
+    private static final String CLOSE = "select {schema}.saga_wait_close(?, ?, ?)";
+    private static final String KEEP = "select {schema}.saga_event_keep(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String FIRST = "select * from {schema}.saga_event_first(?, ?, ?)";
+    private static final String WAITERS = "select * from {schema}.saga_waiters(?, ?, ?, ?, ?)";
+    private static final String LATER = "select * from {schema}.saga_later_versions(?, ?, ?)";
+    private static final String FORGET = "select {schema}.saga_event_forget(?)";
+
+    /** All instances lock the rows in the same order. */
+    private static final String ANNOUNCE = """
+            insert into {schema}.saga_wait_step (name, version, step, types)
+            select name, version, step, string_to_array(types, ' ')
+              from unnest(?::text[], ?::int[], ?::text[], ?::text[]) d (name, version, step, types) order by 1, 2, 3
+                on conflict (name, version, step) do update set types = excluded.types, seen_at = excluded.seen_at""";
+
+    private final Database database;
+    private final Schema schema;
+
+    PostgresSagaWaits(Database database, Schema schema) {
+        this.database = database;
+        this.schema = schema;
+    }
+
+    @Override
+    public boolean open(Connection transaction, UUID saga, Declared step, @Nullable String key, @Nullable Instant until)
+            throws SQLException {
+        var types = SqlArrays.of(transaction, "text", step.types(), type -> type);
+        var end = until == null ? null : SqlArrays.time(until);
+        try (var statement = prepare(transaction, OPEN, saga, step.saga(), step.step(), key, types, end);
+                var row = statement.executeQuery()) {
+            return row.next() && row.getBoolean(1);
+        }
+    }
+
+    @Override
+    public @Nullable Kept next(Connection transaction, UUID saga, String step, long after) throws SQLException {
+        try (var statement = prepare(transaction, NEXT, saga, step, after);
+                var row = statement.executeQuery()) {
+            return row.next() ? new Kept(row.getLong("position"), row.getString("key"), message(row)) : null;
+        }
+    }
+
+    @Override
+    public void close(Connection transaction, UUID saga, String step, long counted) throws SQLException {
+        try (var statement = prepare(transaction, CLOSE, saga, step, counted)) {
+            statement.execute();
+        }
+    }
+
+    @Override
+    public void keep(Connection transaction, Match match, Event event, Duration time) throws SQLException {
+        var message = event.message();
+        try (var statement = prepare(
+                transaction,
+                KEEP,
+                match.saga(),
+                match.step(),
+                match.key(),
+                event.source().toString(),
+                event.id(),
+                event.type(),
+                time.toMillis(),
+                message.queue(),
+                StoredText.of(message.exchange()),
+                StoredText.of(message.routingKey()),
+                StoredProperties.write(message.properties()),
+                message.body())) {
+            statement.execute();
+        }
+    }
+
+    @Override
+    public @Nullable IncomingMessage first(Connection transaction, Match match) throws SQLException {
+        try (var statement = prepare(transaction, FIRST, match.saga(), match.step(), match.key());
+                var row = statement.executeQuery()) {
+            return row.next() ? message(row) : null;
+        }
+    }
+
+    @Override
+    public List<Waiter> waiters(Connection transaction, Match match, @Nullable UUID after, int limit)
+            throws SQLException {
+        var from = after == null ? new UUID(0, 0) : after;
+        try (var statement = prepare(transaction, WAITERS, match.saga(), match.step(), match.key(), from, limit);
+                var rows = statement.executeQuery()) {
+            var all = new ArrayList<Waiter>();
+            while (rows.next())
+                all.add(new Waiter(
+                        rows.getObject(1, UUID.class), rows.getInt(2), rows.getString(3), rows.getBoolean(4)));
+            return all;
+        }
+    }
+
+    @Override
+    public void announce(List<Declared> steps) throws SQLException {
+        database.call(connection -> {
+            try (var statement = prepare(
+                    connection,
+                    ANNOUNCE,
+                    SqlArrays.of(connection, "text", steps, Declared::saga),
+                    SqlArrays.of(connection, "int4", steps, Declared::version),
+                    SqlArrays.of(connection, "text", steps, Declared::step),
+                    SqlArrays.of(connection, "text", steps, step -> String.join(" ", step.types())))) {
+                return statement.executeUpdate();
+            }
+        });
+    }
+
+    @Override
+    public List<Integer> laterVersions(Connection transaction, String saga, int version, String type)
+            throws SQLException {
+        try (var statement = prepare(transaction, LATER, saga, version, type);
+                var rows = statement.executeQuery()) {
+            var all = new ArrayList<Integer>();
+            while (rows.next()) all.add(rows.getInt(1));
+            return all;
+        }
+    }
+
+    @Override
+    public boolean forget(int limit) throws SQLException {
+        return database.call(connection -> {
+            try (var statement = prepare(connection, FORGET, limit);
+                    var row = statement.executeQuery()) {
+                return row.next() && row.getInt(1) == limit;
+            }
+        });
+    }
+
+    private PreparedStatement prepare(Connection connection, String sql, @Nullable Object... values)
+            throws SQLException {
+        var statement = connection.prepareStatement(schema.in(sql));
+        for (int i = 0; i < values.length; i++) statement.setObject(i + 1, values[i]);
+        return statement;
+    }
+
+    private static IncomingMessage message(ResultSet row) throws SQLException {
+        return new IncomingMessage(
+                row.getString("queue"),
+                row.getString("exchange"),
+                row.getString("routing_key"),
+                StoredProperties.read(row.getString("properties")),
+                row.getBytes("body"));
+    }
+}

@@ -1,0 +1,224 @@
+-- Steps of sagas that wait for an event or a time.
+
+-- One row for each wait of a saga. It stays after the wait, so that the saga's log can show late events. Only a
+-- transaction that has locked the saga changes it.
+create table saga_wait (
+    saga    uuid        not null,
+    step    text        not null,
+    -- The name of the saga.
+    name    text        not null,
+    -- Null if the step waits only for a time, and after ten late events.
+    key     text,
+    -- The types of the events that end the wait.
+    types   text[]      not null,
+    since   timestamptz not null default clock_timestamp(),
+    -- Null for a wait without a limit.
+    until   timestamptz,
+    is_open boolean     not null default true,
+    -- The identity of the event that has ended the wait.
+    counted bytea,
+    -- The last position in saga_event that the closed wait has seen, and the number of its late events.
+    seen    bigint      not null default 0,
+    late    int         not null default 0,
+    primary key (saga, step)
+) with (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 5000);
+
+-- Finds the sagas of an event.
+create index saga_wait_key on saga_wait (key, name, step, saga) where key is not null;
+
+-- Finds overdue waits.
+create index saga_wait_until on saga_wait (until) where is_open and until is not null;
+
+-- The events that sagas may wait for, as they were received. One row for each step and key that an event has.
+create table saga_event (
+    name        text        not null,
+    -- Empty for an event that an instance hands over to a later version of the saga.
+    step        text        not null,
+    key         text        not null,
+    -- For each key, rises in the order of the commits.
+    position    bigint      not null generated always as identity,
+    -- A hash of the event's source and id.
+    identity    bytea       not null,
+    message_id  text        not null,
+    type        text        not null,
+    -- A wait that begins later does not see the event.
+    expires_at  timestamptz not null,
+    -- Later than expires_at while a wait still needs the event.
+    delete_at   timestamptz not null,
+    queue       text        not null,
+    exchange    text        not null,
+    routing_key text        not null,
+    properties  text        not null,
+    body        bytea       not null,
+    primary key (key, name, step, position)
+) with (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 5000);
+
+-- Finds expired events.
+create index saga_event_expired on saga_event (delete_at);
+
+-- The waiting steps of each version of a saga. Running instances renew seen_at every minute.
+create table saga_wait_step (
+    name    text        not null,
+    version int         not null,
+    step    text        not null,
+    -- Empty if the step waits only for a time.
+    types   text[]      not null,
+    seen_at timestamptz not null default clock_timestamp(),
+    primary key (name, version, step)
+);
+
+-- Returns the first event above a position that fits a wait. An event counts for only one step of a saga.
+create function saga_event_next(of_saga uuid, of_step text, after_position bigint) returns setof saga_event
+    language plpgsql stable set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
+    set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+    w saga_wait;
+    used constant bytea[] := array(select o.counted from saga_wait o where o.saga = of_saga and o.counted is not null);
+begin
+    select * into w from saga_wait o where o.saga = of_saga and o.step = of_step;
+    return query
+    select * from saga_event e
+     where e.key = w.key and e.name = w.name and e.step = w.step and e.position > after_position
+       and e.expires_at >= w.since and e.type = any(w.types) and e.identity <> all(used)
+     order by e.position limit 1;
+end $$;
+
+-- Opens a wait, and returns whether an event may fit already. The lock makes it take turns with saga_event_keep, so the
+-- later transaction sees the earlier one. Above read committed it would not, and the saga must look again.
+create function saga_wait_open(of_saga uuid, of_name text, of_step text, of_key text, of_types text[], ends timestamptz)
+    returns boolean language plpgsql set search_path from current as $$
+begin
+    perform pg_advisory_xact_lock_shared(
+        hashtextextended('saga_wait'::regclass::oid::text || ' ' || of_name || ' ' || of_key, 0));
+    insert into saga_wait (saga, step, name, key, types, until) values (of_saga, of_step, of_name, of_key, of_types, ends);
+    return of_key is not null and (current_setting('transaction_isolation') <> 'read committed'
+                                   or exists (select from saga_event_next(of_saga, of_step, 0)));
+end $$;
+
+-- Keeps an event, and locks its key until the transaction ends.
+create function saga_event_keep(of_name text, of_step text, of_key text, of_source text, of_id text, of_type text,
+        keep_ms bigint, of_queue text, of_exchange text, of_routing_key text, of_properties text, of_body bytea)
+    returns void language plpgsql set search_path from current as $$
+declare
+    expires timestamptz;
+begin
+    perform pg_advisory_xact_lock(
+        hashtextextended('saga_wait'::regclass::oid::text || ' ' || of_name || ' ' || of_key, 0));
+    expires := clock_timestamp() + keep_ms * interval '1 ms';
+    insert into saga_event (name, step, key, identity, message_id, type, expires_at, delete_at, queue, exchange,
+                            routing_key, properties, body)
+    values (of_name, of_step, of_key, sha256(convert_to(of_source || ' ' || of_id, 'UTF8')), of_id, of_type, expires,
+            expires, of_queue, of_exchange, of_routing_key, of_properties, of_body);
+end $$;
+
+-- Returns the first event that is kept for a step and a key.
+create function saga_event_first(of_name text, of_step text, of_key text) returns setof saga_event
+    language plpgsql stable set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
+    set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+    return query
+    select * from saga_event e where e.key = of_key and e.name = of_name and e.step = of_step order by e.position limit 1;
+end $$;
+
+-- Returns a page of the waits with a key. The comparison of rows keeps the planner from using the primary key.
+create function saga_waiters(of_name text, of_step text, of_key text, after_saga uuid, row_limit int)
+    returns table (saga uuid, version int, correlation_id text, is_open boolean)
+    language plpgsql stable set enable_sort = off set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
+    set jit = off set plan_cache_mode = force_generic_plan as $$
+#variable_conflict use_column
+begin
+    return query
+    select w.saga, coalesce(s.version, 0), coalesce(s.correlation_id, ''), w.is_open and s.version is not null
+      from (select o.saga, o.is_open from saga_wait o
+             where o.key = of_key and o.name = of_name and (o.step, o.saga) > (of_step, after_saga) and o.step <= of_step
+             order by o.step, o.saga limit row_limit) w
+      left join lateral (select a.version, a.correlation_id from saga a where a.id = w.saga offset 0) s on true;
+end $$;
+
+-- Closes a wait, and adds its late events to the saga's log. The time of the saga's last change stays, because the
+-- retention counts from it.
+create function saga_wait_close(of_saga uuid, of_step text, counted_position bigint) returns void
+    language plpgsql set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
+    set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+    most_late constant int := 10;
+    note constant text := of_step || ': no longer waiting';
+    s record;
+    w saga_wait;
+    e saga_event;
+    newest bigint;
+begin
+    select a.status, a.revision into s from saga a where a.id = of_saga for update;
+    if not found then
+        delete from saga_wait o where o.saga = of_saga;
+        return;
+    end if;
+    select * into w from saga_wait o where o.saga = of_saga and o.step = of_step;
+    if counted_position > 0 then
+        select k.identity into w.counted from saga_event k
+         where k.key = w.key and k.name = w.name and k.step = w.step and k.position = counted_position;
+    end if;
+    select max(k.position) into newest from saga_event k where k.key = w.key and k.name = w.name and k.step = w.step;
+    while w.seen < newest and w.late < most_late loop
+        select * into e from saga_event_next(of_saga, of_step, w.seen);
+        exit when not found;
+        w.seen := e.position;
+        continue when e.identity = w.counted;
+        continue when exists (select from saga_transition t
+                               where t.saga = of_saga and t.steps = note and t.cause = e.type and t.cause_id = e.message_id);
+        w.late := w.late + 1;
+        update saga a set revision = a.revision + 1 where a.id = of_saga returning a.revision into s.revision;
+        insert into saga_transition (saga, revision, cause, cause_id, from_status, to_status, steps)
+        values (of_saga, s.revision, e.type, e.message_id, s.status, s.status, note);
+    end loop;
+    update saga_wait o
+       set is_open = false, counted = w.counted, seen = greatest(w.seen, newest), late = w.late,
+           key = case when w.late < most_late then o.key end
+     where o.saga = of_saga and o.step = of_step;
+end $$;
+
+-- Returns the higher versions of a saga that wait for a type, and are in use.
+create function saga_later_versions(of_name text, of_version int, of_type text) returns setof int
+    language plpgsql stable set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
+    set jit = off set plan_cache_mode = force_generic_plan as $$
+begin
+    return query
+    select distinct d.version from saga_wait_step d
+     where d.name = of_name and d.version > of_version and of_type = any(d.types)
+       and (d.seen_at > now() - interval '10 minutes'
+            or (select true from saga s
+                 where s.name = d.name and s.version = d.version and s.status in ('RUNNING', 'COMPENSATING', 'STUCK')
+                 limit 1))
+     order by 1;
+end $$;
+
+-- Deletes expired events, and returns the number of rows that it has looked at. An event that a wait has not seen stays
+-- for another hour.
+create function saga_event_forget(row_limit int) returns int
+    language plpgsql set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
+    set jit = off set plan_cache_mode = force_generic_plan as $$
+declare
+    expired cursor for select e.key, e.name, e.step, e.position, e.expires_at from saga_event e
+                        where e.delete_at <= now() order by e.delete_at limit row_limit for update skip locked;
+    looked int := 0;
+begin
+    for k in expired loop
+        looked := looked + 1;
+        if exists (select from (select * from saga_wait o where o.key = k.key offset 0) w
+                    where w.name = k.name and w.step = k.step and w.since <= k.expires_at and w.seen < k.position
+                      and (select true from saga s where s.id = w.saga)) then
+            update saga_event set delete_at = now() + interval '1 hour' where current of expired;
+        else
+            delete from saga_event where current of expired;
+        end if;
+    end loop;
+    return looked;
+end $$;
+
+create or replace function store_version() returns int language sql immutable as 'select 22';
