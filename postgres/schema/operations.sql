@@ -399,6 +399,17 @@ as $$
                               where name = t.name and version = t.version and due_at < now() - interval '1 minute'
                               order by due_at limit bound) s group by t.name
         union all
+        -- Leaves out the sagas of the three entries above. A wait has no wake_at if a deployment has removed its timeout.
+        select 'waits-overdue', name, count(*), min(since), '', null
+          from (select w.name, min(w.until) as since
+                  from (select saga, step, name, until from saga_wait
+                         where is_open and until < now() - interval '5 minutes' order by until limit bound) w
+                 cross join lateral (select status, failures, due_at, progress from saga where id = w.saga offset 0) s
+                 where s.status = 'RUNNING' and s.failures < 3 and s.due_at >= now() - interval '1 minute'
+                   and exists (select from jsonb_array_elements(s.progress -> 'steps') p
+                                where p ->> 'name' = w.step and p ->> 'wake_at' is not null)
+                 group by w.name, w.saga) o group by name
+        union all
         select 'schedule-overdue', '', count(*), min(due_at), '', null
           from (select due_at from scheduled where due_at < now() - interval '1 minute' order by due_at limit bound) s
         having count(*) > 0

@@ -221,4 +221,171 @@ begin
     return looked;
 end $$;
 
+-- Returns the entries of the catalogue (TroubleKind) that the tables show. Each part reads at most "bound" rows for
+-- each queue, saga or projection. "waited" is in milliseconds, and null if the entry is not about lateness.
+create or replace function troubles(bound int)
+    returns table (code text, name text, rows bigint, waited bigint, why text, subjects bigint)
+    language sql stable set search_path from current
+    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
+    set jit = off set enable_sort = off as $$
+    with recursive
+    retrying as (
+        (select queue from unhandled where state = 'RETRY' order by queue limit 1)
+        union all
+        select (select u.queue from unhandled u where u.state = 'RETRY' and u.queue > r.queue order by u.queue limit 1)
+          from retrying r where r.queue is not null),
+    blocked as (
+        (select queue from unhandled where state = 'BEHIND' order by queue limit 1)
+        union all
+        select (select u.queue from unhandled u where u.state = 'BEHIND' and u.queue > b.queue order by u.queue limit 1)
+          from blocked b where b.queue is not null),
+    timed as (
+        (select name, version from saga where due_at is not null order by name, version limit 1)
+        union all
+        select n.name, n.version
+          from timed t
+         cross join lateral (select name, version from saga
+                              where due_at is not null and (name, version) > (t.name, t.version)
+                              order by name, version limit 1) n),
+    -- Each subject with waiting messages, and the state of its first message. A waiting message is in the index of
+    -- chains itself, so the search ends within its subject.
+    chains as (
+        select w.queue, w.rows, w.since,
+               (select f.state from unhandled f
+                 where f.blocks and f.state <> 'DISCARDED' and (f.queue, f.subject) >= (w.queue, w.subject)
+                 order by f.queue, f.subject, f.id limit 1) as first
+          from (select b.queue, u.subject, count(*) as rows, min(u.since) as since
+                  from blocked b
+                 cross join lateral (select subject, least(nullif(time, 'epoch'), came_at) as since from unhandled
+                                      where state = 'BEHIND' and queue = b.queue order by subject, id limit bound) u
+                 group by b.queue, u.subject) w),
+    -- A retry is stuck if it is overdue and no earlier message of its subject holds it back.
+    stuck (queue, is_suspect, since) as (
+        select r.queue, s.is_suspect, u.due_at
+          from retrying r cross join (values (false), (true)) s (is_suspect)
+         cross join lateral (select id, subject, blocks, due_at from unhandled
+                              where state = 'RETRY' and queue = r.queue and (attempts > ended) = s.is_suspect
+                                and due_at < now() - interval '1 minute' order by due_at limit bound) u
+         where not u.blocks or u.id = (select f.id from unhandled f
+                                        where f.blocks and f.state <> 'DISCARDED' and (f.queue, f.subject) >= (r.queue, u.subject)
+                                        order by f.queue, f.subject, f.id limit 1)
+        union all
+        select queue, false, null from chains where first = 'BEHIND'),
+    found (code, name, rows, since, why, subjects) as (
+        select 'outbox-old', '', (select count(*) from (select from outbox where given_up_at is null limit bound) o),
+               min(r.created_at), '', null::bigint
+          from outbox_lane l
+         cross join lateral (select created_at from outbox where lane = l.lane and given_up_at is null order by id limit 1) r
+        having min(r.created_at) < now() - interval '1 minute'
+        union all
+        select 'rows-held', type, count(*), null, coalesce(reason, ''), null
+          from (select type, reason from outbox where held_until < 'infinity'
+                 order by outbox_obstacle(lane, exchange, routing_key, reason), held_until limit bound) o group by type, reason
+        union all
+        select 'rows-given-up', type, count(*), null, coalesce(reason, ''), null
+          from (select type, reason from outbox where given_up_at is not null order by given_up_at limit bound) o
+         group by type, reason
+        union all
+        select 'lanes-ownerless', '', count(*), null, '', null from outbox_lane where expires_at < now() having count(*) > 0
+        union all
+        -- The newest, so that a new cause shows beside many old dead letters.
+        select 'dead-letters', queue, count(*), null, coalesce(reason, ''), null
+          from (select queue, reason from unhandled where state = 'DEAD' order by id desc limit bound) u group by queue, reason
+        union all
+        select 'retries-stuck', queue, count(*), min(since), case when is_suspect then 'an attempt never ended' else '' end, null
+          from stuck group by queue, is_suspect
+        union all
+        select 'subjects-blocked', queue, sum(rows)::bigint, null, '', count(*) from chains where first = 'DEAD' group by queue
+        union all
+        select 'subjects-late', queue, sum(rows)::bigint, min(since), '', count(*)
+          from chains where first = 'RETRY' and since < now() - interval '10 minutes' group by queue
+        union all
+        select 'sagas-stuck', name, count(*), null, '', null
+          from (select name from saga where status = 'STUCK' limit bound) s group by name
+        union all
+        select 'sagas-failing', name, count(*), null, '', null
+          from (select name from saga where failures >= 3 limit bound) s group by name
+        union all
+        select 'sagas-overdue', t.name, count(*), min(s.due_at), '', null
+          from timed t
+         cross join lateral (select due_at from saga
+                              where name = t.name and version = t.version and due_at < now() - interval '1 minute'
+                              order by due_at limit bound) s group by t.name
+        union all
+        -- Leaves out the sagas of the three entries above. A wait has no wake_at if a deployment has removed its timeout.
+        select 'waits-overdue', name, count(*), min(since), '', null
+          from (select w.name, min(w.until) as since
+                  from (select saga, step, name, until from saga_wait
+                         where is_open and until < now() - interval '5 minutes' order by until limit bound) w
+                 cross join lateral (select status, failures, due_at, progress from saga where id = w.saga offset 0) s
+                 where s.status = 'RUNNING' and s.failures < 3 and s.due_at >= now() - interval '1 minute'
+                   and exists (select from jsonb_array_elements(s.progress -> 'steps') p
+                                where p ->> 'name' = w.step and p ->> 'wake_at' is not null)
+                 group by w.name, w.saga) o group by name
+        union all
+        select 'schedule-overdue', '', count(*), min(due_at), '', null
+          from (select due_at from scheduled where due_at < now() - interval '1 minute' order by due_at limit bound) s
+        having count(*) > 0
+        union all
+        select 'tick-overdue', name, count(*), min(next_tick), '', null
+          from recurrence where next_tick < now() - interval '1 minute' group by name
+        union all
+        select 'queue-paused', queue, 1, null, why, null from subscription_pause
+        union all
+        select 'projection-parked', p.name, count(*), null, '', null
+          from (select distinct name from event_projection where not is_retired) p
+         cross join lateral (select from event_parked k where k.projection = p.name limit bound) k group by p.name
+        union all
+        select 'projection-behind', name, rows, now() - waited * interval '1 millisecond', '', null
+          from event_backlogs(least(bound, 10000)) where waited > 60000
+        union all
+        select 'projection-stopped', o.projection, 1, max(o.expires_at), '', null
+          from event_projector o
+         where exists (select from event_projection p where p.name = o.projection and not p.is_retired)
+         group by o.projection having max(o.expires_at) < now() - interval '1 minute'
+        union all
+        -- The command line reports the jobs that it runs itself.
+        select 'job-stalled', '', count(*), null, why, null
+          from (select case state when 'STOPPED' then 'stopped' else 'no progress for a minute' end as why from operator_job
+                 where started_at is not null and not attended
+                   and (state = 'STOPPED' or state = 'RUNNING' and moved_at < now() - interval '1 minute') limit bound) j
+         group by why
+        union all
+        -- The committed events behind the first open append. The locks are those of event_horizon.
+        select 'append-open', '', count(*), min(time), '', null
+          from (select e.time from event e
+                 where exists (select from event_projection p where not p.is_retired)
+                   and e.position > (select min((l.classid::bigint & 65535) << 32 | l.objid::bigint) from pg_locks l
+                                      where l.locktype = 'advisory' and l.objsubid = 1
+                                        and l.database = (select d.oid from pg_database d where d.datname = current_database())
+                                        and l.classid::bigint >> 16 = 'event_position'::regclass::oid::bigint & 32767)
+                 order by e.position limit least(bound, 10000)) e
+        having min(time) < now() - interval '1 minute')
+    select code, name, rows, (extract(epoch from now() - since) * 1000)::bigint, why, subjects
+      from found order by code, rows desc, name, why
+$$;
+
+-- Roles that got their rights by "grant on all tables" have none on new tables, and troubles reads saga_wait also for
+-- instances of earlier releases. So each role gets the rights on the new tables that it has on saga.
+do $$
+declare
+    new_functions constant text := 'saga_event_next, saga_wait_open, saga_event_keep, saga_event_first, saga_waiters, '
+                                   'saga_wait_close, saga_later_versions, saga_event_forget';
+    statement text;
+begin
+    for statement in
+        select distinct format('grant %s on saga_wait, saga_event, saga_wait_step to %s', a.privilege_type,
+                               case when a.grantee = 0 then 'public' else a.grantee::regrole::text end)
+          from pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
+         where c.oid = 'saga'::regclass and a.privilege_type in ('SELECT', 'INSERT', 'UPDATE', 'DELETE')
+           and a.grantee <> quote_ident(current_user)::regrole
+        union
+        select format('grant execute on function %s to %s', new_functions, a.grantee::regrole)
+          from pg_proc p, aclexplode(p.proacl) a
+         where p.oid = 'saga_find(uuid)'::regprocedure and a.grantee <> 0
+    loop
+        execute statement;
+    end loop;
+end $$;
+
 create or replace function store_version() returns int language sql immutable as 'select 22';
