@@ -95,6 +95,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} fail again and again"
           action: "Run ./tidings doctor. It shows the latest error."
+      - alert: TidingsSagaWaitOverdue
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="waits-overdue"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} still wait although their time is up"
+          action: "Run ./tidings doctor. Is a queue of the saga paused or slow, or does it have dead letters?"
       - alert: TidingsTickFails
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="tick-fails"})
         for: 1m

@@ -8,7 +8,7 @@
   @template.sagas.top(view = view, status = "")
   @template.ui.live(view = view, content = @`
     @template.ui.outages(outages = model.answers().outages())
-    !{var names = model.names(); var troubled = model.troubled(); var slowest = model.slowest();}
+    !{var names = model.names(); var troubled = model.troubled(); var overdue = model.overdue(); var slowest = model.slowest();}
     @if(names.isEmpty() && model.answers().outages().isEmpty())
       @template.ui.empty(title = view.query("name").isEmpty() ? "No sagas yet" : "No sagas with this name", icon = "sagas", content = @`
         A saga appears here when its start event arrives, and stays until the retention deletes it. A service defines one with <code>Saga.named(…)</code>.
@@ -26,8 +26,13 @@
           @template.sagas.rows(view = view, label = "Sagas that need a person", id = "troubled", rows = troubled)
         @endif
       `)
-    @elseif(!names.isEmpty() && model.answers().outages().isEmpty() && !model.hasMoreNames())
+    @elseif(overdue.isEmpty() && !names.isEmpty() && model.answers().outages().isEmpty() && !model.hasMoreNames())
       @template.ui.notice(tone = Tone.OK, content = @`No saga is stuck, and none keeps failing.`)
+    @endif
+    @if(!overdue.isEmpty())
+      @template.ui.card(title = "Waiting beyond their time", hint = "Up to ten, oldest first", id = "overdue", content = @`
+        @template.sagas.rows(view = view, label = "Sagas that wait beyond their time", id = "overdue", rows = overdue)
+      `)
     @endif
     @if(model.hasMoreNames())
       @template.ui.notice(tone = Tone.WARNING, content = @`The summary covers the first ${SagaCounts.MOST_NAMES} names of each service. The tab Stuck covers all.`)

@@ -14,10 +14,18 @@
         <span class="saga-badges">
           @template.ui.badge(tone = SagaWords.tone(saga.status()), text = SagaWords.word(saga.status()))
           @if(saga.failing() != null)@template.ui.badge(tone = Tone.ERROR, text = "failing")@endif
+          @if(saga.waits().stream().anyMatch(wait -> wait.isOverdue(view.now())))@template.ui.badge(tone = Tone.ERROR, text = "overdue")@endif
           @if(saga.pending() != null)@template.ui.badge(tone = Tone.INFO, text = "request pending")@endif
         </span>
       </td>
-      <td class="wrap saga-step">${SagaWords.current(saga)}@if(!row.trouble().isEmpty())<span class="sub clamp">${row.trouble()}</span>@endif</td>
+      <td class="wrap saga-step">
+        ${SagaWords.current(saga)}
+        @for(var wait : saga.openWaits())
+          <span class="sub clamp">waits for ${wait.awaited()}@if(wait.key() != null) with key ${wait.key()}@endif</span>
+          <span class="sub">${SagaWords.times(wait, view.now())}</span>
+        @endfor
+        @if(!row.trouble().isEmpty())<span class="sub clamp">${row.trouble()}</span>@endif
+      </td>
       <td class="number">${Formats.age(saga.took(view.now()))}</td>
       <td>@template.ui.time(view = view, at = saga.changed())</td>
     </tr>

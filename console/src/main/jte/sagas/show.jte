@@ -36,6 +36,7 @@
     @if(saga.isEmptied())
       @template.ui.empty(title = "Only its key is left", icon = "clock", content = @`The retention has deleted its state, steps and history. Its key stays, so that no event starts it again.`)
     @else
+      @template.sagas.waits(view = view, model = model)
       @template.sagas.requests(view = view, model = model)
       <div class="saga-parts">
         <div class="stack">

@@ -51,6 +51,34 @@ class SagaCommandTest {
     }
 
     @Test
+    void show_says_what_a_saga_waits_for_and_explains_a_late_event(Parts parts) throws SQLException {
+        var rows = stuck(parts);
+        parts.execute("""
+            update %1$s.saga set status = 'RUNNING', progress = '{"steps": [
+                {"name": "review", "phase": "RUNNING", "commands": 0, "waiting_for": "EVENT"},
+                {"name": "rest", "phase": "RUNNING", "commands": 0, "waiting_for": "TIME", "wake_at": "2020-01-03T00:10:00Z"}]}';
+            insert into %1$s.saga_wait (saga, step, name, key, types, since, until)
+            values ('%2$s', 'review', 'order', 'r-7', '{approved, refused}', '2020-01-01Z', null),
+                   ('%2$s', 'rest', 'order', null, '{}', '2020-01-01Z', '2020-01-03Z');
+            update %1$s.saga_transition set steps = 'bank: no longer waiting' where revision = 5""".formatted(rows.schema(), ID));
+
+        assertThat(rows.run("saga", "show", ID.toString()).out())
+                .containsSubsequence(
+                        "review waits for approved or refused with key r-7",
+                        "since 2020-01-01T00:00:00Z, no limit",
+                        "rest waits for a time",
+                        "until 2020-01-03T00:00:00Z (overdue)",
+                        "bank: no longer waiting, so this event changed nothing");
+        assertThat(rows.run("saga", "show", ID.toString(), "--json")
+                        .json()
+                        .path("waits")
+                        .toString())
+                .isEqualToIgnoringWhitespace("""
+                    [{"step": "review", "types": ["approved", "refused"], "key": "r-7", "since": "2020-01-01T00:00:00Z"},
+                     {"step": "rest", "types": [], "since": "2020-01-01T00:00:00Z", "until": "2020-01-03T00:00:00Z"}]""");
+    }
+
+    @Test
     void show_says_that_the_retention_has_emptied_a_saga(Parts parts) throws SQLException {
         var rows = UnhandledRows.fresh(parts);
         parts.execute("""

@@ -49,6 +49,7 @@ final class MarkedRows {
                             "status='STUCK'; request=null; request_reason=null",
                             "status='RUNNING'; request='CANCEL'; key=$M || 2; " + OWN_ID)),
             Map.entry("saga_transition", List.of("from_status='RUNNING'; to_status='STUCK'")),
+            Map.entry("saga_wait", List.of("is_open=true")),
             Map.entry("message_history", List.of("event='PUBLISHED'", "event='HANDLED'")),
             Map.entry("event_projection", List.of("shard=0; is_live=true; position=0")),
             Map.entry("event_stream", List.of("type='order'")),

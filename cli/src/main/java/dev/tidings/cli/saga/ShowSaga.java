@@ -2,12 +2,11 @@ package dev.tidings.cli.saga;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.saga.SagaJson;
-import dev.tidings.postgres.StoreInspection;
-import dev.tidings.saga.Sagas.SagaTransition;
-import dev.tidings.saga.Sagas.SagaView;
+import dev.tidings.operations.saga.SagaReport;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,23 +30,18 @@ final class ShowSaga implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.withOwner(
-                wanted.toString(),
-                service -> wanted.find(service.store(), store) != null,
-                service -> show(service.store()));
+        return store.withOwner(wanted.toString(), service -> wanted.find(service.store(), store) != null, this::show);
     }
 
-    private int show(StoreInspection inspected) {
+    private int show(Service service) throws SQLException {
+        var inspected = service.store();
         var saga = wanted.in(inspected, store);
         if (saga == null) return Exit.NOT_SO;
         var log = inspected.sagas().log(saga.id());
-        if (json) store.printJson(SagaJson.withLog(saga, log));
-        else print(saga, log);
+        var waits = SagaReport.openWaitsOf(service, saga.id());
+        if (json) store.printJson(SagaJson.withLog(saga, waits, log));
+        else store.print(new Timeline(saga, waits, log));
         return Exit.DONE;
-    }
-
-    private void print(SagaView saga, List<SagaTransition> log) {
-        store.print(new Timeline(saga, log));
     }
 
     /** Formats a time since the start of the saga. */

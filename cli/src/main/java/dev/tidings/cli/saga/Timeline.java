@@ -1,10 +1,13 @@
 package dev.tidings.cli.saga;
 
 import dev.tidings.cli.text.Printable;
+import dev.tidings.operations.saga.StepWait;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaTransition;
 import dev.tidings.saga.Sagas.SagaView;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
@@ -18,11 +21,13 @@ final class Timeline {
     private static final int EMPTIED = 0;
 
     private final SagaView saga;
+    private final List<StepWait> waits;
     private final List<SagaTransition> log;
     private final boolean colours = Ansi.AUTO.enabled();
 
-    Timeline(SagaView saga, List<SagaTransition> log) {
+    Timeline(SagaView saga, List<StepWait> waits, List<SagaTransition> log) {
         this.saga = saga;
+        this.waits = waits;
         this.log = log;
     }
 
@@ -44,6 +49,7 @@ final class Timeline {
         if (saga.reason() != null)
             text.append("because ").append(Printable.of(saga.reason())).append(NEW_LINE);
         appendFailing(text);
+        for (var wait : waits) appendWait(text, wait);
         text.append(NEW_LINE);
         for (int i = 0; i < log.size(); i++) append(text, log.get(i), i == log.size() - 1);
         text.append(NEW_LINE).append("steps  ").append(Printable.of(ListSagas.steps(saga)));
@@ -64,6 +70,18 @@ final class Timeline {
         if (saga.due() != null) text.append("next try ").append(saga.due()).append(NEW_LINE);
     }
 
+    private static void appendWait(StringBuilder text, StepWait wait) {
+        var key = wait.key() == null ? "" : " with key " + wait.key();
+        var until = wait.until();
+        text.append(Printable.of(wait.step() + " waits for " + wait.awaited() + key))
+                .append(NEW_LINE)
+                .append("  since ")
+                .append(wait.since().truncatedTo(ChronoUnit.SECONDS))
+                .append(until == null ? ", no limit" : ", until " + until.truncatedTo(ChronoUnit.SECONDS))
+                .append(wait.isOverdue(Instant.now()) ? " (overdue)" : "")
+                .append(NEW_LINE);
+    }
+
     private void append(StringBuilder text, SagaTransition each, boolean last) {
         var since = ShowSaga.since(Duration.between(saga.begun(), each.at()));
         var rest = last && saga.status().hasEnded() ? "  " : "│ ";
@@ -78,7 +96,7 @@ final class Timeline {
                     text,
                     rest,
                     each.from() + " → " + coloured(each.to(), each.to().name()));
-        if (!each.steps().isEmpty()) detail(text, rest, Printable.of(each.steps()));
+        if (!each.steps().isEmpty()) detail(text, rest, Printable.of(StepWait.explainLate(each.steps())));
         if (each.changed() != null) detail(text, rest, "state " + Printable.of(each.changed()));
     }
 

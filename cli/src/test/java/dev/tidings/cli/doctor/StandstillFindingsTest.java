@@ -56,6 +56,37 @@ class StandstillFindingsTest {
     }
 
     @Test
+    void only_a_wait_beyond_its_time_is_an_error_and_no_saga_counts_twice(Parts parts) throws SQLException {
+        var schema = parts.freshSchema();
+        for (var name : "order long endless recent ended gone failing lifted".split(" ", -1))
+            saga(parts, schema, name, "RUNNING", "now() + interval '10 minutes'");
+        saga(parts, schema, "unattended", "RUNNING", "now() - interval '1 hour'");
+        parts.execute("""
+            update {schema}.saga set begun_at = now() - interval '90 days', changed_at = now() - interval '90 days',
+                   progress = '{"steps": [{"name": "a", "wake_at": "2026-01-01T00:00:00Z"},
+                                          {"name": "b", "wake_at": "2026-01-01T00:00:00Z"}]}';
+            insert into {schema}.saga_wait (saga, step, name, types, since, until, is_open)
+            select id, step, name, '{}', begun_at,
+                   now() + (case name when 'long' then '90 days' when 'endless' then null
+                                      when 'recent' then '-1 minute' else '-1 hour' end)::interval, name <> 'ended'
+              from {schema}.saga, unnest(array['a', 'b']) step;
+            update {schema}.saga set progress = '{"steps": [{"name": "a"}, {"name": "b"}]}' where name = 'lifted';
+            update {schema}.saga set failures = 3, failed_at = now(), failure = 'no table' where name = 'failing';
+            delete from {schema}.saga where name = 'gone'""".replace("{schema}", schema));
+
+        var outcome = parts.atDatabase().doctor("--schema", schema);
+
+        assertThat(outcome.findings("waits-overdue"))
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "error waits-overdue saga order: still waiting although the time is up: 1, the oldest for 1 h")
+                .contains("; for example ");
+        assertThat(outcome.findings("sagas-overdue")).singleElement().asString().contains("not processed: 1,");
+        assertThat(outcome.remedies()).anyMatch(remedy -> remedy.contains("saga.order.events"));
+    }
+
+    @Test
     void a_failing_saga_is_reported_with_its_reason(Parts parts) throws SQLException {
         var schema = parts.freshSchema();
         saga(parts, schema, "order", "RUNNING", "now() + interval '5 minutes'");

@@ -47,6 +47,10 @@ public record OverviewPage(Answers<SagaOverview> answers) {
         return first(SagaOverview::troubled);
     }
 
+    public List<SagaRow> overdue() {
+        return first(SagaOverview::overdue);
+    }
+
     public List<SagaRow> slowest() {
         return first(SagaOverview::slowest);
     }

@@ -24,7 +24,9 @@ final class SagaApi {
         "changed": "2026-01-31T12:05:00Z", "due": "2026-01-31T12:06:00Z",
         "failing": {"times": 3, "last": "2026-01-31T12:05:00Z", "reason": "the local step threw"},
         "pendingRequest": {"request": "resume", "reason": "The bank is back."},
-        "steps": [{"name": "payment", "phase": "RUNNING", "commands": 3}]""";
+        "steps": [{"name": "payment", "phase": "RUNNING", "commands": 3}],
+        "waits": [{"step": "review", "types": ["review.approved"], "key": "4711", "since": "2026-01-31T12:00:00Z",
+                   "until": "2026-02-02T12:00:00Z"}]""";
 
     private SagaApi() {}
 
@@ -91,7 +93,7 @@ final class SagaApi {
         return switch (request) {
             case RESUME -> "Asks a stuck saga to try its step again.";
             case SKIP -> "Asks a stuck saga to continue as if its step had succeeded.";
-            case RETRY -> "Asks a saga to send its pending commands again now.";
+            case RETRY -> "Asks a saga to send its pending commands again now. It does not shorten a wait.";
             case CANCEL -> "Asks a running saga to undo its steps. It has no effect after an irreversible step.";
         };
     }

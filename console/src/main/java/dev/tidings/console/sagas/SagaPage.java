@@ -2,12 +2,14 @@ package dev.tidings.console.sagas;
 
 import dev.tidings.operations.saga.SagaReport;
 import dev.tidings.operations.saga.SagaSummary;
+import dev.tidings.operations.saga.StepWait;
 import dev.tidings.operations.text.JsonLayout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** One saga. */
 public record SagaPage(String service, SagaReport report) {
@@ -45,13 +47,18 @@ public record SagaPage(String service, SagaReport report) {
     /** Returns the changes of steps in one entry of the log, in the words of the diagram. */
     public List<String> changes(SagaReport.Entry entry) {
         if (entry.steps().isEmpty()) return List.of();
-        return List.of(PHASE.matcher(entry.steps())
-                .replaceAll(phase -> switch (phase.group()) {
-                    case "COMPENSATING" -> "undoing";
-                    case "COMPENSATED" -> "undone";
-                    case "REFUSED" -> "failed";
-                    default -> phase.group().toLowerCase(Locale.ROOT);
-                })
-                .split(", ", -1));
+        return Stream.of(entry.steps().split(", ", -1)).map(this::change).toList();
+    }
+
+    private String change(String logged) {
+        boolean isWait = saga().waits().stream().anyMatch(wait -> logged.startsWith(wait.step() + ": "));
+        return PHASE.matcher(StepWait.explainLate(logged)).replaceAll(phase -> switch (phase.group()) {
+            case "RUNNING" -> isWait ? "waiting" : "running";
+            case "SKIPPED" -> isWait ? "given up" : "skipped";
+            case "COMPENSATING" -> "undoing";
+            case "COMPENSATED" -> "undone";
+            case "REFUSED" -> "failed";
+            default -> phase.group().toLowerCase(Locale.ROOT);
+        });
     }
 }

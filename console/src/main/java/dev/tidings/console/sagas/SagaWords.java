@@ -3,10 +3,12 @@ package dev.tidings.console.sagas;
 import dev.tidings.console.web.Formats;
 import dev.tidings.console.web.Tone;
 import dev.tidings.operations.saga.SagaSummary;
+import dev.tidings.operations.saga.StepWait;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -34,6 +36,16 @@ public final class SagaWords {
         return saga.current().stream()
                 .map(step -> (step.undoes() ? "undoing " : "") + step.name())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the times of an open wait, such as {@code has waited 3 d · ends in 11 d}. */
+    public static String times(StepWait wait, Instant now) {
+        var waiting = "has waited " + Formats.age(Duration.between(wait.since(), now));
+        var until = wait.until();
+        if (until == null) return waiting + " · no limit";
+        var length = Formats.age(Duration.between(now, until));
+        if (until.isAfter(now)) return waiting + " · ends in " + length;
+        return waiting + (wait.isOverdue(now) ? " · " + length + " overdue" : " · time is up");
     }
 
     /** Names the object, too: "Cancel" alone reads as the way out of a dialog. */

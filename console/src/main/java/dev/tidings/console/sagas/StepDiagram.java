@@ -5,6 +5,7 @@ import dev.tidings.console.web.Tone;
 import dev.tidings.operations.saga.SagaSteps;
 import dev.tidings.operations.saga.SagaSteps.Progress;
 import dev.tidings.operations.saga.SagaSteps.Step;
+import dev.tidings.operations.saga.StepWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,10 +22,12 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
     public static final int WIDTH = 300;
     public static final int RAIL = 20;
     public static final int BRANCH = 48;
+    public static final int NOTE = 16;
 
     private static final int ROW = 46;
     private static final int CAPTION = 22;
     private static final int LONGEST_NAME = 28;
+    private static final int LONGEST_NOTE = 36;
 
     /** A step, with the centre of its sign. */
     public record Node(Step step, int x, int y, String detail) {
@@ -34,6 +37,20 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
             var name = step.name();
             if (name.length() <= LONGEST_NAME) return name;
             return SagaWords.cut(name, LONGEST_NAME - 12) + name.substring(name.length() - 12);
+        }
+
+        /** Returns the lines below the detail, which say what the step waits for. */
+        public List<String> notes() {
+            var types = step.awaited();
+            if (types == null) return List.of();
+            if (types.isEmpty()) return List.of("a wait for a time");
+            var notes = new ArrayList<String>();
+            for (var type : types) notes.add(SagaWords.cut((notes.isEmpty() ? "event: " : "or ") + type, LONGEST_NOTE));
+            return notes;
+        }
+
+        public int height() {
+            return ROW + NOTE * notes().size();
         }
 
         public String kind() {
@@ -61,7 +78,7 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
         public String sign() {
             return switch (step.progress()) {
                 case DONE -> "M-4.5 0.5l3 3l6-7";
-                case RUNNING -> "M-2.5-4.5l7 4.5l-7 4.5z";
+                case RUNNING -> step.waited() != null ? "M0-5v5l4 2.5" : "M-2.5-4.5l7 4.5l-7 4.5z";
                 case UNDOING, UNDONE -> "M-2-5l-3 3l3 3M-5-2h6a3.25 3.25 0 0 1 0 6.5h-2";
                 case FAILED -> "M-4-4l8 8M4-4l-8 8";
                 case UNKNOWN -> "M-3-2.5a3 3 0 1 1 4.2 2.75q-1.2 0.5-1.2 1.5M0 5v.01";
@@ -92,7 +109,7 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
                 var node = new Node(step, isFork ? BRANCH : RAIL, top + ROW / 2, detail(step, now));
                 if (isFork) lines.add(branch(node));
                 nodes.add(node);
-                top += ROW;
+                top += node.height();
             }
             if (from >= 0 || isFork)
                 lines.add(
@@ -115,6 +132,8 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
     private static String detail(Step step, Instant now) {
         var reached = step.reached();
         if (reached == null) return step.isConditional() ? "not reached, has a condition" : "not reached";
+        var wait = step.waited();
+        if (wait != null) return detailOfWait(step.progress(), wait, now);
         var sent = reached.sentAt();
         var since = sent == null ? "" : " · sent " + Formats.age(Duration.between(sent, now)) + " ago";
         var commands = reached.commands() > 1 ? " · " + reached.commands() + " commands" : "";
@@ -131,6 +150,13 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
         };
     }
 
+    private static String detailOfWait(Progress progress, StepWait wait, Instant now) {
+        if (wait.isOpen()) return SagaWords.times(wait, now);
+        if (progress == Progress.SKIPPED) return "given up: the saga turned back";
+        return (progress == Progress.FAILED ? "failed" : "done")
+                + (wait.hasEvent() ? " after an event" : ": the time was up");
+    }
+
     /** Returns how far the saga is, such as {@code At step 17 of 30}. */
     public String place() {
         for (int i = 0; i < nodes.size(); i++)
@@ -141,7 +167,8 @@ public record StepDiagram(List<Node> nodes, List<Line> lines, List<Integer> fork
     /** Returns the diagram in words, for a screen reader. */
     public String text() {
         return nodes.stream()
-                .map(node -> node.step().name() + (node.x() == RAIL ? "" : " (parallel)") + ", " + node.detail())
+                .map(node -> node.step().name() + (node.x() == RAIL ? "" : " (parallel)") + ", " + node.detail()
+                        + (node.notes().isEmpty() ? "" : ", " + String.join(" ", node.notes())))
                 .collect(Collectors.joining(". "));
     }
 }

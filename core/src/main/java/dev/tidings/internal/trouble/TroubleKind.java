@@ -35,6 +35,7 @@ public enum TroubleKind {
     SCHEDULE_OVERDUE(
             ERROR, STORE, "Scheduled messages are overdue", faces("overdueSchedule", "MessagesLate", Page.SCHEDULED)),
     SAGAS_FAILING(ERROR, STORE, "Sagas keep failing", faces("failingSagas", "SagaFailing", Page.SAGAS)),
+    WAITS_OVERDUE(ERROR, STORE, "Sagas wait beyond their time", faces("overdueWaits", "SagaWaitOverdue", Page.SAGAS)),
     SUBJECTS_BLOCKED(
             ERROR,
             STORE,

@@ -3,6 +3,7 @@ package dev.tidings.e2e.trouble;
 import static dev.tidings.internal.trouble.TroubleKind.SAGAS_FAILING;
 import static dev.tidings.internal.trouble.TroubleKind.SAGAS_OVERDUE;
 import static dev.tidings.internal.trouble.TroubleKind.SAGAS_STUCK;
+import static dev.tidings.internal.trouble.TroubleKind.WAITS_OVERDUE;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Backoff;
@@ -15,10 +16,12 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.SagaRequest;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Troubles of sagas. Their one command never gets an answer. */
 final class SagaCases {
@@ -32,6 +35,9 @@ final class SagaCases {
     @ReplyType("seat.booked")
     record Booked() {}
 
+    @EventType("show.approved")
+    record Approved(@Subject String show) {}
+
     record Booking(String show) {}
 
     private static final Duration AT_ONCE = Duration.ofMillis(100);
@@ -40,9 +46,14 @@ final class SagaCases {
 
     static Map<TroubleKind, Case> all() {
         return Map.of(
-                SAGAS_STUCK, SagaCases::irreversibleStep,
-                SAGAS_FAILING, SagaCases::compensationThrows,
-                SAGAS_OVERDUE, SagaCases::nobodyRunsIt);
+                SAGAS_STUCK,
+                SagaCases::irreversibleStep,
+                SAGAS_FAILING,
+                SagaCases::compensationThrows,
+                SAGAS_OVERDUE,
+                SagaCases::nobodyRunsIt,
+                WAITS_OVERDUE,
+                SagaCases::timeoutThrows);
     }
 
     private static Saga<Booking> show() {
@@ -98,6 +109,26 @@ final class SagaCases {
         return () -> {
             ward.mail.work();
             ward.service().update("update {schema}.saga set due_at = now() where failures > 0");
+        };
+    }
+
+    private static Remedy timeoutThrows(Ward ward) throws Exception {
+        var isBroken = new AtomicBoolean(true);
+        var saga = show().waitFor(
+                        "review",
+                        Booking::show,
+                        wait -> wait.on(Approved.class, Approved::show, (state, approved) -> Outcome.proceed(state))
+                                .timeout(AT_ONCE, state -> {
+                                    if (isBroken.get()) throw new IllegalStateException("the calendar is missing");
+                                    return Outcome.proceed(state);
+                                }));
+        var tidings = begin(ward, saga);
+        ward.change("delete from {schema}.unhandled where attempts = ended");
+        ward.change(
+                "update {schema}.saga_wait set since = now() - interval '1 day', until = now() - interval '1 hour'");
+        return () -> {
+            isBroken.set(false);
+            request(tidings, SagaRequest.RETRY).apply();
         };
     }
 

@@ -2,6 +2,7 @@ package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.doctor.Tables.Found;
+import dev.tidings.operations.saga.OverdueWaits;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.Tool;
 import java.sql.SQLException;
@@ -55,6 +56,8 @@ final class OverdueWork implements Check {
                 "Start a service of this schema. If one runs, see its log for errors of scheduled messages."));
         var failing = byName(TroubleKind.SAGAS_FAILING);
         for (var saga : failing) findings.add(failing(saga, Tables.sum(failing)));
+        var waiting = byName(TroubleKind.WAITS_OVERDUE);
+        for (var saga : waiting) findings.add(waiting(saga, Tables.sum(waiting)));
         for (var queue : byName(TroubleKind.SUBJECTS_BLOCKED)) findings.add(blocked(queue));
         for (var queue : byName(TroubleKind.SUBJECTS_LATE)) findings.add(late(queue));
         for (var tick : byName(TroubleKind.TICK_OVERDUE)) findings.add(tick(tick));
@@ -95,6 +98,22 @@ final class OverdueWork implements Check {
                 "Fix the reason: an error in a local step, or a state that needs a newer version of the service."
                         + " Tidings retries at least every eleven minutes. To retry one now, run"
                         + " " + Tool.COMMAND + " saga retry ID --because TEXT --schema " + tables.schema());
+    }
+
+    private Finding waiting(Found saga, long all) throws SQLException {
+        var first = OverdueWaits.first(tables.service(), saga.name(), 1);
+        return Finding.of(
+                TroubleKind.WAITS_OVERDUE,
+                saga.name(),
+                "saga " + saga.name(),
+                "still waiting although the time is up: " + tables.countFound(saga.count(), all) + ", the oldest for "
+                        + Ages.text(saga.age())
+                        + (first.isEmpty()
+                                ? ""
+                                : "; for example " + first.getFirst().id()),
+                "Check whether saga." + saga.name() + ".events or the saga's queue for replies is paused or slow, and"
+                        + " replay their dead letters. To send a discarded timeout again, run " + Tool.COMMAND
+                        + " saga retry ID --because TEXT --schema " + tables.schema());
     }
 
     private Finding blocked(Found queue) {

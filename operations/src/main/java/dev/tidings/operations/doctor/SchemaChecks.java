@@ -47,8 +47,13 @@ final class SchemaChecks {
             case LANES_OWNERLESS -> List.of(lanes);
             case DEAD_LETTERS, RETRIES_STUCK -> List.of(unhandled);
             case SAGAS_STUCK -> List.of(stuckSagas);
-            case SAGAS_OVERDUE, SCHEDULE_OVERDUE, SAGAS_FAILING, SUBJECTS_BLOCKED, SUBJECTS_LATE, TICK_OVERDUE ->
-                List.of(overdue);
+            case SAGAS_OVERDUE,
+                    SCHEDULE_OVERDUE,
+                    SAGAS_FAILING,
+                    WAITS_OVERDUE,
+                    SUBJECTS_BLOCKED,
+                    SUBJECTS_LATE,
+                    TICK_OVERDUE -> List.of(overdue);
             case QUEUE_PAUSED -> List.of(pauses);
             case PROJECTION_PARKED, PROJECTION_BEHIND, PROJECTION_STOPPED, APPEND_OPEN -> List.of(projections);
             case JOB_STALLED -> List.of(jobs);

@@ -23,15 +23,15 @@ public final class SagaJson {
     public static ObjectNode list(List<SagaView> sagas) {
         var root = JSON.createObjectNode();
         var array = root.putArray("sagas");
-        for (var saga : sagas) array.add(of(SagaSummary.of(saga), saga.state()));
+        for (var saga : sagas) array.add(of(SagaSummary.of(saga, List.of()), saga.state()));
         return root;
     }
 
-    public static ObjectNode withLog(SagaView saga, List<SagaTransition> log) {
-        return withLog(of(SagaSummary.of(saga), saga.state()), log);
+    public static ObjectNode withLog(SagaView saga, List<StepWait> waits, List<SagaTransition> log) {
+        return withLog(of(SagaSummary.of(saga, waits), saga.state()), log);
     }
 
-    /** Returns the fields of {@link #list}, without the states. */
+    /** Returns the fields of {@link #list}, with the open waits and without the states. */
     public static ObjectNode page(SagaList page) {
         var root = JSON.createObjectNode();
         var array = root.putArray("sagas");
@@ -120,7 +120,17 @@ public final class SagaJson {
                     .put("name", step.name())
                     .put("phase", step.phase())
                     .put("commands", step.commands());
+        for (var wait : saga.openWaits()) put(node.withArrayProperty("waits").addObject(), wait);
         return node;
+    }
+
+    private static void put(ObjectNode node, StepWait wait) {
+        node.put("step", wait.step());
+        var types = node.putArray("types");
+        for (var type : wait.types()) types.add(type);
+        text(node, "key", wait.key());
+        node.put("since", wait.since().toString());
+        if (wait.until() != null) node.put("until", wait.until().toString());
     }
 
     private static void text(ObjectNode node, String name, @Nullable String text) {

@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  * The sagas of one service at a glance.
  *
  * @param troubled the oldest stuck sagas, then the oldest failing ones
+ * @param overdue sagas that still wait although their time is up, without the troubled ones
  * @param slowest the oldest sagas that are running or compensating
  */
-public record SagaOverview(SagaCounts counts, List<SagaSummary> troubled, List<SagaSummary> slowest) {
+public record SagaOverview(
+        SagaCounts counts, List<SagaSummary> troubled, List<SagaSummary> overdue, List<SagaSummary> slowest) {
 
     /** The length of each list. */
     public static final int FIRST = 10;
@@ -28,9 +30,14 @@ public record SagaOverview(SagaCounts counts, List<SagaSummary> troubled, List<S
         var reading = new Reading(service, name, names);
         var stuck = reading.first(SagaGroup.STUCK, each -> each.stuck() > 0);
         var failing = reading.first(SagaGroup.FAILING, each -> each.failing() > 0 && stuck.size() < FIRST);
+        var troubled =
+                Stream.concat(stuck.stream(), failing.stream()).distinct().toList();
         return new SagaOverview(
                 new SagaCounts(names, all.hasOlder()),
-                Stream.concat(stuck.stream(), failing.stream()).distinct().toList(),
+                troubled,
+                OverdueWaits.first(service, name, FIRST).stream()
+                        .filter(saga -> !troubled.contains(saga))
+                        .toList(),
                 reading.first(SagaGroup.ACTIVE, each -> each.running() + each.compensating() > 0));
     }
 

@@ -95,6 +95,12 @@ public record SagaReport(
         return head(service, id, Contents.WHOLE).map(Head::state);
     }
 
+    public static List<StepWait> openWaitsOf(Service service, UUID id) throws SQLException {
+        return head(service, id, Contents.NONE)
+                .map(head -> head.saga().openWaits())
+                .orElse(List.of());
+    }
+
     static Optional<Head> head(Service service, UUID id, Contents contents) throws SQLException {
         return service
                 .query(

@@ -65,11 +65,14 @@ public final class SagaRequests {
     public static List<Offer> offers(SagaSummary saga) {
         return Stream.of(SagaRequest.RESUME, SagaRequest.RETRY, SagaRequest.SKIP, SagaRequest.CANCEL)
                 .filter(request -> request.isFor(saga.status()))
-                .map(request -> new Offer(request, effect(request, saga.current())))
+                .map(request -> new Offer(request, effect(request, saga)))
                 .toList();
     }
 
-    private static String effect(SagaRequest request, List<Reached> current) {
+    private static String effect(SagaRequest request, SagaSummary saga) {
+        var current = saga.current().stream()
+                .filter(step -> saga.waitOf(step.name()) == null)
+                .toList();
         var steps = current.isEmpty()
                 ? "the current step"
                 : current.stream().map(step -> "“" + step.name() + "”").collect(Collectors.joining(" and "));
@@ -77,7 +80,10 @@ public final class SagaRequests {
         var command = undoes ? "the command that undoes " + steps : "the command of " + steps;
         return switch (request) {
             case RESUME -> "Sends " + command + " again, and continues when its participant confirms it.";
-            case RETRY -> "Sends " + command + " again now, without waiting for its timeout.";
+            case RETRY ->
+                saga.isOnlyWaiting()
+                        ? "Looks again for an event that has arrived, or a time that is up. It does not shorten the wait."
+                        : "Sends " + command + " again now, without waiting for its timeout.";
             case SKIP ->
                 undoes
                         ? "Counts " + steps + " as undone without asking its participant, and undoes the earlier steps."

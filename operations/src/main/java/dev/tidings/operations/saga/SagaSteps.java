@@ -3,6 +3,7 @@ package dev.tidings.operations.saga;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.saga.SagaSummary.Reached;
 import dev.tidings.saga.SagaStatus;
+import java.sql.Array;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 public record SagaSteps(List<List<Step>> stages, boolean isDefinitionKnown) {
 
     private static final String DEFINED = """
-        select step, stage, is_conditional from {schema}.service_saga_step
+        select step, stage, is_conditional,
+               (select w.types from {schema}.saga_wait_step w
+                 where w.name = d.saga and w.version = d.version and w.step = d.step)
+          from {schema}.service_saga_step d
          where saga = ? and version = ? order by position""";
 
     public enum Progress {
@@ -27,29 +31,39 @@ public record SagaSteps(List<List<Step>> stages, boolean isDefinitionKnown) {
         RUNNING,
         UNDOING,
         UNDONE,
-        /** The participant refused the step. */
+        /** The participant refused the step, or its wait has failed. */
         FAILED,
         /** The step may have taken effect, or a later release wrote its phase. */
         UNKNOWN,
         STUCK,
-        /** Its condition was false. */
+        /** Its condition was false, or the saga has given up its wait. */
         SKIPPED,
         NOT_REACHED
     }
 
-    /** @param reached null if the saga has not reached the step */
+    /**
+     * @param reached null if the saga has not reached the step
+     * @param awaited the types of the events that end its wait. Empty if it waits for a time, and null if it never waits
+     * @param waited null unless the saga waits or has waited at the step
+     */
     public record Step(
             String name,
             Progress progress,
             boolean isConditional,
-            @Nullable Reached reached) {}
+            @Nullable Reached reached,
+            @Nullable List<String> awaited,
+            @Nullable StepWait waited) {}
 
-    private record Defined(String name, int stage, boolean isConditional) {}
+    private record Defined(
+            String name,
+            int stage,
+            boolean isConditional,
+            @Nullable List<String> awaited) {}
 
     static SagaSteps of(Service service, SagaSummary saga) throws SQLException {
         var defined = service.query(
                 DEFINED,
-                row -> new Defined(row.getString(1), row.getInt(2), row.getBoolean(3)),
+                row -> new Defined(row.getString(1), row.getInt(2), row.getBoolean(3), texts(row.getArray(4))),
                 saga.name(),
                 saga.version());
         var reached = new LinkedHashMap<String, Reached>();
@@ -57,12 +71,22 @@ public record SagaSteps(List<List<Step>> stages, boolean isDefinitionKnown) {
         var byStage = new TreeMap<Integer, List<Step>>();
         for (var each : defined) {
             var step = reached.remove(each.name());
-            byStage.computeIfAbsent(each.stage(), stage -> new ArrayList<>())
-                    .add(new Step(each.name(), progress(saga, step), each.isConditional(), step));
+            byStage.computeIfAbsent(each.stage(), stage -> new ArrayList<>()).add(step(saga, each, step));
         }
         var stages = new ArrayList<>(byStage.values());
-        for (var each : reached.values()) stages.add(List.of(new Step(each.name(), progress(saga, each), false, each)));
+        for (var each : reached.values())
+            stages.add(List.of(step(saga, new Defined(each.name(), 0, false, null), each)));
         return new SagaSteps(List.copyOf(stages), !defined.isEmpty());
+    }
+
+    private static @Nullable List<String> texts(@Nullable Array array) throws SQLException {
+        return array == null ? null : List.of((String[]) array.getArray());
+    }
+
+    private static Step step(SagaSummary saga, Defined defined, @Nullable Reached reached) {
+        var wait = saga.waitOf(defined.name());
+        var awaited = wait == null ? defined.awaited() : wait.types();
+        return new Step(defined.name(), progress(saga, reached), defined.isConditional(), reached, awaited, wait);
     }
 
     private static Progress progress(SagaSummary saga, @Nullable Reached step) {

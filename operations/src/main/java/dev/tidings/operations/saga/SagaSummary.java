@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param reason why the saga cannot complete; null while it can
  * @param steps the steps that it has reached, in that order
+ * @param waits the waits of these steps, also the ended ones
  * @param failing why it could not continue when it was due; null if it could
  * @param pending the request that its service has not applied yet
  */
@@ -33,6 +35,7 @@ public record SagaSummary(
         SagaStatus status,
         @Nullable String reason,
         List<Reached> steps,
+        List<StepWait> waits,
         String correlationId,
         @Nullable Instant due,
         @Nullable Failing failing,
@@ -43,7 +46,7 @@ public record SagaSummary(
     /** The columns that {@link #read} needs. */
     public static final String COLUMNS = """
         id, name, version, key, status, progress, correlation_id, due_at, failures, failed_at, failure, begun_at,
-        changed_at, request, request_reason""";
+        changed_at, request, request_reason, {waits} as waits""".replace("{waits}", StepWait.OF_SAGA);
 
     /**
      * @param phase the name of a {@link dev.tidings.saga.StepPhase}; a later release may write others
@@ -70,11 +73,28 @@ public record SagaSummary(
 
     public record Pending(SagaRequest request, String why) {}
 
-    /** Returns the steps with a command under way. A stuck saga is stuck at the first of them. */
+    /** Returns the steps that wait or have a command under way. A stuck saga is stuck at the first of them. */
     public List<Reached> current() {
         return status.hasEnded()
                 ? List.of()
                 : steps.stream().filter(Reached::isUnderWay).toList();
+    }
+
+    public List<StepWait> openWaits() {
+        return waits.stream().filter(StepWait::isOpen).toList();
+    }
+
+    /** Returns null if the step has never waited. */
+    public @Nullable StepWait waitOf(String step) {
+        return waits.stream()
+                .filter(each -> each.step().equals(step))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether steps wait, and no command is under way. */
+    public boolean isOnlyWaiting() {
+        return !openWaits().isEmpty() && openWaits().size() == current().size();
     }
 
     /** Returns whether the retention has deleted its state, steps and log. */
@@ -89,7 +109,7 @@ public record SagaSummary(
     }
 
     /** A view knows neither the pending request nor what its steps wait for. */
-    static SagaSummary of(SagaView saga) {
+    static SagaSummary of(SagaView saga, List<StepWait> waits) {
         var failing = saga.failing();
         return new SagaSummary(
                 saga.id(),
@@ -101,6 +121,7 @@ public record SagaSummary(
                 saga.steps().stream()
                         .map(step -> new Reached(step.name(), step.phase().name(), step.attempt(), null, ""))
                         .toList(),
+                waits,
                 saga.correlationId(),
                 saga.due(),
                 failing == null ? null : new Failing(failing.times(), failing.last(), failing.why()),
@@ -121,12 +142,22 @@ public record SagaSummary(
                 SagaStatus.valueOf(row.getString("status")),
                 reason(progress),
                 progress.path("steps").valueStream().map(SagaSummary::reached).toList(),
+                waits(progress, JsonMapper.shared().readTree(row.getString("waits"))),
                 row.getString("correlation_id"),
                 time(row, "due_at"),
                 failed == null ? null : new Failing(row.getInt("failures"), failed, row.getString("failure")),
                 requireNonNull(time(row, "begun_at")),
                 requireNonNull(time(row, "changed_at")),
                 request == null ? null : new Pending(SagaRequest.valueOf(request), row.getString("request_reason")));
+    }
+
+    private static List<StepWait> waits(JsonNode progress, JsonNode byStep) {
+        var waits = new ArrayList<StepWait>();
+        for (var step : progress.path("steps")) {
+            var wait = byStep.get(step.path("name").asString(""));
+            if (wait != null) waits.add(StepWait.read(wait, step));
+        }
+        return List.copyOf(waits);
     }
 
     private static @Nullable String reason(JsonNode progress) {
