@@ -42,7 +42,8 @@ import picocli.CommandLine.Spec;
             "  PAYMENT_GATEWAY, PAYMENT_GATEWAY_TIMEOUT",
             "                              gateway of payment-service; default http://127.0.0.1:3006 and 2s",
             "  INVENTORY_RESERVATION_TIME  how long goods stay reserved for an open order; default 30m",
-            "  ORDER_PATIENCE              how long order-service waits for a reply; default 30s"
+            "  ORDER_PATIENCE              how long order-service waits for a reply; default 30s",
+            "  ORDER_REVIEW_TIME           how long a large order waits for its review; default 15m"
         })
 final class RunCommand implements Callable<Integer> {
 

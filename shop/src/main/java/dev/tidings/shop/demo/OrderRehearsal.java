@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Places one order for each possible end, then checks payments, stock and mails. */
 final class OrderRehearsal implements Rehearsal.Act {
 
-    private static final int TEA = 100;
+    private static final int TEA = 1_000;
     private static final int MUGS = 1;
     private static final long TEA_PRICE = 1290;
 
@@ -32,6 +32,7 @@ final class OrderRehearsal implements Rehearsal.Act {
     private enum Case {
         SUCCEEDS("2 packs of tea", "CONFIRMED", 2, "card"),
         LACKS_STOCK("5 mugs, but only 1 in stock", "REJECTED", 5, "card"),
+        REVIEWED("800 packs of tea, with a review", "CONFIRMED", 800, "card"),
         DECLINED("card declined", "REJECTED", 1, "card-declined"),
         RECOVERS("bank answers the second request", "CONFIRMED", 1, "card-of-a-slow-bank"),
         CANCELLED("cancelled during the payment", "CANCELLED", 1, "card-of-a-slow-bank");
@@ -67,6 +68,7 @@ final class OrderRehearsal implements Rehearsal.Act {
         for (var each : Case.values()) checks.add(place(each));
         checks.add(placeAgain(Case.SUCCEEDS));
         checks.add(cancel());
+        checks.add(approve());
         return checks;
     }
 
@@ -101,13 +103,24 @@ final class OrderRehearsal implements Rehearsal.Act {
     /** Cancels the order while the slow bank delays its payment. */
     private Check cancel() throws InterruptedException {
         var order = id(Case.CANCELLED);
+        awaitStep(order, "payment");
+        int status = stage.shop().cancel(order).status();
+        return new Check("POST /orders/…/cancellation: 202", String.valueOf(status), status == 202);
+    }
+
+    private Check approve() throws InterruptedException {
+        var order = id(Case.REVIEWED);
+        awaitStep(order, "review");
+        int status = stage.shop().approve(order).status();
+        return new Check("POST /orders/…/review: 202", String.valueOf(status), status == 202);
+    }
+
+    private void awaitStep(String order, String step) throws InterruptedException {
         Settling.await(() -> stage.shop()
                 .order(order)
                 .path("steps")
                 .findValuesAsString("name")
-                .contains("payment"));
-        int status = stage.shop().cancel(order).status();
-        return new Check("POST /orders/…/cancellation: 202", String.valueOf(status), status == 202);
+                .contains(step));
     }
 
     private String id(Case each) {

@@ -17,7 +17,9 @@ final class QueueDepths {
             new Queue("inventory.reservation-ran-out.queue", "inventory_service_tidings"),
             new Queue("payment.commands.queue", "payment_service_tidings"),
             new Queue("saga.order", "order_service_tidings"),
-            new Queue("saga.order.1.replies", "order_service_tidings"));
+            new Queue("saga.order.events", "order_service_tidings"),
+            new Queue("saga.order.1.replies", "order_service_tidings"),
+            new Queue("saga.order.2.replies", "order_service_tidings"));
 
     private final QueueClient client;
     private final DatabaseAccess database;

@@ -24,6 +24,7 @@ final class Screen {
     private static final Map<String, String> QUEUES = Map.of(
             "user.created", "email.user.created.queue, email.recipients.queue",
             "order.placed", "saga.order",
+            "order.reviewed", "saga.order.events",
             "order.confirmed", "email.order.queue",
             "order.rejected", "email.order.queue",
             "inventory.low", "email.inventory.low.queue");

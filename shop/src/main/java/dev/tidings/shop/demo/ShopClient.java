@@ -86,6 +86,10 @@ final class ShopClient {
         return send(to(Part.ORDERS, "/orders/" + order + "/history")).json().path("events");
     }
 
+    Answer approve(String order) throws InterruptedException {
+        return send(to(Part.ORDERS, "/orders/" + order + "/review").POST(json(Map.of("approved", true))));
+    }
+
     Answer cancel(String order) throws InterruptedException {
         return send(to(Part.ORDERS, "/orders/" + order + "/cancellation").POST(BodyPublishers.noBody()));
     }

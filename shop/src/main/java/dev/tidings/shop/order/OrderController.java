@@ -126,6 +126,19 @@ class OrderController {
         return accepted(id).build();
     }
 
+    @PostMapping(path = "/{id}/review", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @Operation(operationId = "reviewOrder", summary = "Approves or declines a large order that waits for its review")
+    @ApiResponse(responseCode = "202", description = "Published; the order's state shows whether it was in time")
+    @ApiResponse(responseCode = "404", ref = ProblemResponses.PROBLEM)
+    @ApiResponse(responseCode = "409", ref = ProblemResponses.PROBLEM)
+    @ApiResponse(responseCode = "413", ref = ProblemResponses.PROBLEM)
+    @ApiResponse(responseCode = "415", ref = ProblemResponses.PROBLEM)
+    @ProblemResponses
+    ResponseEntity<Void> review(@PathVariable("id") UUID id, @Valid @RequestBody ReviewRequest request) {
+        desk.review(id, request.approved());
+        return accepted(id).build();
+    }
+
     private static ResponseEntity.BodyBuilder accepted(UUID order) {
         return ResponseEntity.accepted().location(URI.create("/orders/" + order));
     }

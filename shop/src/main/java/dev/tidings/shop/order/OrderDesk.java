@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tidings.Tidings;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.Sagas.SagaView;
+import dev.tidings.saga.StepPhase;
 import dev.tidings.shop.order.Order.State;
 import dev.tidings.shop.order.OrderCommand.Cancel;
 import dev.tidings.shop.order.OrderCommand.Place;
@@ -16,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
-/** Places, shows and cancels orders. */
+/** Places, shows, reviews and cancels orders. */
 @Service
 class OrderDesk {
 
@@ -73,6 +74,25 @@ class OrderDesk {
             if (tidings.sagas().request(saga.id(), SagaRequest.CANCEL, "by the customer")) return;
         }
         throw ProblemException.conflict("order-not-pending", "This order is " + view(id).state() + ".");
+    }
+
+    /**
+     * Publishes a decision. If several come at once, the saga takes the first.
+     *
+     * @throws ProblemException if the order does not wait for a review
+     */
+    void review(UUID id, boolean approved) {
+        var saga = sagaOf(id);
+        var state = OrderView.of(history(id), saga).state();
+        if (saga == null || state != State.PENDING || !awaitsReview(saga))
+            throw ProblemException.conflict(
+                    "order-not-in-review", "This order is " + state + ", and does not wait for a review.");
+        orders.publish(new OrderReviewed(id, approved));
+    }
+
+    private static boolean awaitsReview(SagaView saga) {
+        return saga.steps().stream()
+                .anyMatch(step -> step.name().equals(OrderSaga.REVIEW) && step.phase() == StepPhase.RUNNING);
     }
 
     private @Nullable SagaView sagaOf(UUID id) {

@@ -19,7 +19,12 @@ public class OrderService {
 
     @Bean
     Saga<OrderState> orderSaga(OrderProperties properties, Orders orders) {
-        return OrderSaga.definition(properties.patience(), orders);
+        return OrderSaga.withReview(properties, orders);
+    }
+
+    @Bean
+    Saga<OrderState> formerOrderSaga(OrderProperties properties, Orders orders) {
+        return OrderSaga.withoutReview(properties.patience(), orders);
     }
 
     @Bean

@@ -2,6 +2,7 @@ package dev.tidings.shop.order;
 
 import dev.tidings.saga.Sagas.SagaView;
 import dev.tidings.saga.Sagas.StepView;
+import dev.tidings.saga.StepPhase;
 import dev.tidings.shop.order.Order.State;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
@@ -54,7 +55,15 @@ record OrderView(
                 history.events().getFirst().time(),
                 stateOf(order, saga),
                 saga == null || order.hasEnded() ? order.reason() : saga.reason(),
-                saga == null ? List.of() : saga.steps().stream().map(Step::of).toList());
+                saga == null ? List.of() : stepsOf(saga));
+    }
+
+    /** Only a large order shows the review. */
+    private static List<Step> stepsOf(SagaView saga) {
+        return saga.steps().stream()
+                .filter(step -> !(step.name().equals(OrderSaga.REVIEW) && step.phase() == StepPhase.SKIPPED))
+                .map(Step::of)
+                .toList();
     }
 
     private static State stateOf(Order order, @Nullable SagaView saga) {

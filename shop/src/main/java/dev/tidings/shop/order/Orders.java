@@ -33,6 +33,11 @@ class Orders {
         for (var event : events.handle(tx, OrderRules.DECIDER, stream(id), command)) tx.publish((Record) event);
     }
 
+    @Transactional
+    void publish(OrderReviewed decision) {
+        current.publish(decision);
+    }
+
     /** Returns the committed history; it has no events if the order does not exist. */
     OrderHistory history(UUID id) {
         return OrderHistory.of(events.read(stream(id), 0, MOST_EVENTS));

@@ -25,6 +25,7 @@ class DescribedMessagesTest {
 
         assertThat(operations.propertyNames())
                 .contains("send.order.placed", "send.inventory.reserve", "receive.inventory.reserve.done")
+                .contains("send.order.reviewed", "receive.order.reviewed")
                 .doesNotContain("receive.inventory.reserve");
         assertThat(ask(world, Part.INVENTORY, "application/json")
                         .json()

@@ -8,6 +8,7 @@ import dev.tidings.shop.demo.Http.Answer;
 import dev.tidings.shop.demo.Part;
 import dev.tidings.shop.demo.World;
 import java.net.URI;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -136,6 +137,7 @@ class OrderTest {
         assertThat(Http.get(orders(UUID.randomUUID().toString())).status()).isEqualTo(404);
         assertThat(Http.post(orders(UUID.randomUUID() + "/cancellation"), "").status())
                 .isEqualTo(404);
+        assertThat(review(UUID.randomUUID().toString(), true).status()).isEqualTo(404);
         assertThat(Http.get(orders("mine")).status()).isEqualTo(400);
     }
 
@@ -202,6 +204,58 @@ class OrderTest {
         assertThat(product().path("reserved").asInt()).isZero();
     }
 
+    @Test
+    void a_large_order_waits_for_a_valid_decision() throws Exception {
+        stock(1, OrderSaga.LARGE);
+        var id = place(1, "card");
+        await().until(() -> steps(id).contains("review"));
+
+        for (var invalid : List.of("{}", "{\"approved\":null}", "{\"approved\":\"true\"}", "{\"approved\":1}"))
+            assertThat(Http.post(orders(id + "/review"), invalid).field("detail"))
+                    .matches("approved (is missing|has the wrong JSON type).");
+        assertThat(review(id, false).status()).isEqualTo(202);
+
+        await().until(() -> state(id).equals("REJECTED"));
+        assertThat(view(id).path("reason").asString()).isEqualTo("the reviewer declined it");
+        assertThat(product().path("reserved").asInt()).isZero();
+        assertThat(charge(id).isMissingNode()).isTrue();
+        assertThat(review(id, true).status()).isEqualTo(409);
+    }
+
+    @Test
+    void a_customer_cancels_during_the_review() throws Exception {
+        stock(1, OrderSaga.LARGE);
+        var id = place(1, "card");
+        await().until(() -> steps(id).contains("review"));
+
+        Http.post(orders(id + "/cancellation"), "");
+
+        assertThat(review(id, true).status()).isEqualTo(409);
+        await().until(() -> state(id).equals("CANCELLED"));
+        assertThat(product().path("reserved").asInt()).isZero();
+    }
+
+    @Test
+    void ordinary_orders_show_no_review_and_take_none() throws Exception {
+        stock(1, OrderSaga.LARGE - 1);
+        var confirmed = place(1, "card");
+        var rejected = place(2, "card");
+        await().until(() ->
+                state(confirmed).equals("CONFIRMED") && state(rejected).equals("REJECTED"));
+
+        assertThat(steps(confirmed)).containsExactly("accept", "inventory", "payment", "confirm", "complete");
+        assertThat(steps(rejected)).containsExactly("accept", "inventory");
+        assertThat(review(confirmed, false).field("type")).endsWith("order-not-in-review");
+    }
+
+    private Answer review(String id, boolean approved) throws Exception {
+        return Http.post(orders(id + "/review"), "{\"approved\":" + approved + "}");
+    }
+
+    private List<String> steps(String id) throws Exception {
+        return view(id).path("steps").findValuesAsString("name");
+    }
+
     private static void atOnce(int times, Callable<?> request) throws InterruptedException {
         var threads = Stream.generate(() -> Thread.ofVirtual().start(() -> {
                     try {
@@ -235,8 +289,12 @@ class OrderTest {
     }
 
     private void stock(int quantity) throws Exception {
+        stock(quantity, 100);
+    }
+
+    private void stock(int quantity, long unitPrice) throws Exception {
         var stock = world.http(Part.INVENTORY, "/products/" + product + "/stock");
-        assertThat(Http.put(stock, "{\"quantity\":" + quantity + ",\"unitPrice\":100}")
+        assertThat(Http.put(stock, "{\"quantity\":" + quantity + ",\"unitPrice\":" + unitPrice + "}")
                         .status())
                 .isEqualTo(200);
     }

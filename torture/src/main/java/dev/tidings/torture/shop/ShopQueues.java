@@ -9,7 +9,7 @@ final class ShopQueues {
     static final BoundQueue INVENTORY =
             new BoundQueue("inventory.commands.queue", "inventory.commands", "inventory.reserve");
     static final BoundQueue PAYMENT = new BoundQueue("payment.commands.queue", "payment.commands", "payment.process");
-    static final BoundQueue REPLIES = new BoundQueue("saga.order.1.replies", "", "saga.order.1.replies");
+    static final BoundQueue REPLIES = new BoundQueue("saga.order.2.replies", "", "saga.order.2.replies");
 
     private static final BoundQueue RAN_OUT =
             new BoundQueue("inventory.reservation-ran-out.queue", "inventory.events", "inventory.reservation-ran-out");
