@@ -30,7 +30,7 @@ import org.springframework.beans.factory.DisposableBean;
 final class FrozenStore extends ForwardingStore implements DisposableBean {
 
     /** The type of the message that a saga sends to itself when time has run out. */
-    static final String SAGA_TIMEOUT = "tidings.saga-timeout";
+    private static final String SAGA_TIMEOUT = "tidings.saga-timeout";
 
     private static final Duration LATER = Duration.ofDays(3_650);
 

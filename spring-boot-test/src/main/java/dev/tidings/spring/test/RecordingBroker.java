@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordingBroker extends ForwardingBroker implements TidingsListener {
 
+    /** The prefix of the types that a saga sends to itself. */
+    private static final String SAGA_SIGNALS = "tidings.saga-";
+
     private static final PublishOutcome CONFIRMED = new PublishOutcome.Confirmed();
 
     private final InMemoryBroker memory;
@@ -167,7 +170,7 @@ final class RecordingBroker extends ForwardingBroker implements TidingsListener 
                         .thenComparing(Published::due)
                         .thenComparingLong(each -> each.encoding().number()))
                 .<Message<?>>map(each -> each.encoding().asSent().get())
-                .filter(message -> !message.type().equals(FrozenStore.SAGA_TIMEOUT))
+                .filter(message -> !message.type().startsWith(SAGA_SIGNALS))
                 .toList();
     }
 

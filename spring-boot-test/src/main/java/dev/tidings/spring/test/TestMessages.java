@@ -163,8 +163,9 @@ public final class TestMessages {
 
     /**
      * Lets time pass, once: each retry has its next attempt, all scheduled messages leave in the order of their times,
-     * and each saga reaches its next timer. A timer is a step's timeout, the pause before a command is repeated, or the
-     * deadline. Returns when this work has ended; {@link #awaitHandled()} then reports its failures.
+     * and each saga reaches its next timer. A timer is a step's timeout, the end of a sleep, the pause before a command
+     * is repeated, or the deadline. A wait without a timeout has no timer. Returns when this work has ended;
+     * {@link #awaitHandled()} then reports its failures.
      *
      * @throws IllegalStateException if the application has no store
      */

@@ -89,6 +89,12 @@ final class TestTables {
 
     private static final String TIMED = "select id from {schema}.saga where due_at is not null";
 
+    /** A wait ends with its timer. An end in the past stays, because the timer then only repeats the timeout. */
+    private static final String MOVE_WAITS = """
+        update {schema}.saga_wait w set until = least(w.until, greatest(s.wake_at, statement_timestamp()))
+          from {schema}.saga_step s
+         where s.saga = w.saga and s.name = w.step and w.is_open and s.wake_at is not null""";
+
     /** Scheduled messages keep their order. */
     private static final String MAKE_DUE = """
         update {schema}.unhandled set due_at = clock_timestamp() where state = 'RETRY' and attempts <= ended;
@@ -155,6 +161,7 @@ final class TestTables {
     void makeDue() {
         schema.inTransaction(connection -> {
             changeSagas(connection, TIMED, SagaTimes::atNextTimer);
+            schema.execute(connection, MOVE_WAITS);
             return schema.execute(connection, MAKE_DUE);
         });
     }

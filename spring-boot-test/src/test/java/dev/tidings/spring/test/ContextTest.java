@@ -133,6 +133,7 @@ class ContextTest {
                         "outbox_lane",
                         "outbox_relay",
                         "recurrence",
+                        "saga_wait_step",
                         "service_binding",
                         "service_publication",
                         "service_queue",
