@@ -30,8 +30,8 @@ final class PlanOptions {
             names = "--seconds",
             paramLabel = "N",
             description = "Time for one contender in one round; default 5. It is 10 for outbox, once, retry,"
-                    + " half-fails, saga and outbox-latency, 3 for event-cases and size, 20 for postgres-idle,"
-                    + " 50 for console and 60 for bystanders. With --goals, it is 3.")
+                    + " half-fails, saga and outbox-latency, 3 for event-cases, size and waiting-sagas,"
+                    + " 20 for postgres-idle, 50 for console and 60 for bystanders. With --goals, it is 3.")
     private @Nullable Double seconds;
 
     @Option(
@@ -45,8 +45,8 @@ final class PlanOptions {
             names = "--backlog",
             paramLabel = "N",
             defaultValue = "" + BenchPlan.USUAL_BACKLOG,
-            description = "Waiting messages in backlog, postgres-backlog and drain, and open sagas in size;"
-                    + " default ${DEFAULT-VALUE}.")
+            description = "Waiting messages in backlog, postgres-backlog and drain, and open sagas in size and"
+                    + " waiting-sagas; default ${DEFAULT-VALUE}.")
     private int backlog;
 
     @Option(

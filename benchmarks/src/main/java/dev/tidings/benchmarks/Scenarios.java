@@ -31,6 +31,7 @@ import dev.tidings.benchmarks.scenario.SlowSagas;
 import dev.tidings.benchmarks.scenario.Startup;
 import dev.tidings.benchmarks.scenario.Waiting;
 import dev.tidings.benchmarks.scenario.WaitingOnce;
+import dev.tidings.benchmarks.scenario.WaitingSagas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -67,6 +68,7 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new HeldSnapshot(),
             new Bystanders(),
             new Size(),
+            new WaitingSagas(),
             new PostgresEffect(),
             new PostgresIdle(),
             new PostgresBacklog(),

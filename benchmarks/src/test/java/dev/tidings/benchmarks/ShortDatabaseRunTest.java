@@ -22,6 +22,7 @@ import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Size;
 import dev.tidings.benchmarks.scenario.SlowSagas;
 import dev.tidings.benchmarks.scenario.WaitingOnce;
+import dev.tidings.benchmarks.scenario.WaitingSagas;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -182,6 +183,19 @@ class ShortDatabaseRunTest {
         });
         assertThat(outcomes.getFirst().series().getLast().settings())
                 .contains("queues 3, instances 2, open sagas 1,000", "statements a second", "MB");
+    }
+
+    /** The scenario fails if a saga that SQL has inserted does not end after its event. */
+    @Test
+    void events_end_inserted_sagas_among_few_and_many() throws Exception {
+        var outcome = new WaitingSagas()
+                .run(new BenchPlan(0.2, 2, 1_000, 1).warmedAtMost(0))
+                .getFirst();
+
+        assertThat(contenders(outcome)).containsExactly("few", "many");
+        assertThat(rounds(outcome))
+                .allSatisfy(round -> assertThat(round.messages()).isPositive());
+        assertThat(outcome.series().getLast().settings()).contains("waiting sagas 1,000", "ratios to few");
     }
 
     /** The scenario fails if a commit has no effect or two, or if a library keeps its row. */

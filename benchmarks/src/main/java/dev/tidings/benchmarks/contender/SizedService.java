@@ -74,9 +74,10 @@ public final class SizedService {
         var place = Place.of(new String[] {"", input.readLine(), input.readLine(), input.readLine(), input.readLine()});
         var schema = input.readLine();
         int queues = Integer.parseInt(input.readLine());
+        boolean hasReviews = Boolean.parseBoolean(input.readLine());
         var service = new SizedService();
         try (var pool = defaultPool(place);
-                var tidings = service.build(place, pool, schema, queues)) {
+                var tidings = service.build(place, pool, schema, queues, hasReviews)) {
             tidings.start();
             answers.println(0);
             for (var line = input.readLine(); line != null; line = input.readLine())
@@ -112,7 +113,7 @@ public final class SizedService {
         return pool;
     }
 
-    private static Tidings.Builder application(Broker broker, DataSource pool, String schema) {
+    static Tidings.Builder application(Broker broker, DataSource pool, String schema) {
         return Tidings.builder()
                 .source("urn:tidings:benchmarks:size")
                 .broker(broker)
@@ -121,7 +122,7 @@ public final class SizedService {
                 .types(Placed.class);
     }
 
-    private Tidings build(Place place, DataSource pool, String schema, int queues) {
+    private Tidings build(Place place, DataSource pool, String schema, int queues, boolean hasReviews) {
         var accounts = new Accounts();
         var application = application(place.newBroker(ofBroker.on(pool)), statements.on(pool), schema)
                 .listener(TidingsMetrics.of(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)))
@@ -142,6 +143,7 @@ public final class SizedService {
                 accounts.change(tx.connection());
                 messages.increment();
             }));
+        if (hasReviews) application.saga(Reviews.definition());
         return application.build();
     }
 

@@ -26,6 +26,15 @@ final class Fleet implements AutoCloseable {
     private final List<Process> instances = new ArrayList<>();
 
     Fleet(Place place, String schema, int queues) {
+        this(place, schema, queues, false);
+    }
+
+    /** Returns a fleet whose instances also have a saga that waits for an event. */
+    static Fleet withReviews(Place place, String schema) {
+        return new Fleet(place, schema, 0, true);
+    }
+
+    private Fleet(Place place, String schema, int queues, boolean hasReviews) {
         this.settings = String.join(
                 "\n",
                 place.broker().toString(),
@@ -33,7 +42,8 @@ final class Fleet implements AutoCloseable {
                 place.user(),
                 place.password(),
                 schema,
-                String.valueOf(queues));
+                String.valueOf(queues),
+                String.valueOf(hasReviews));
     }
 
     /** Starts one more instance, and returns the seconds from the launch of its JVM to the end of its start. */
