@@ -31,6 +31,7 @@ import dev.tidings.spi.store.PersonalKeys;
 import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.Unhandled;
 import dev.tidings.testkit.contract.store.StoreContract;
@@ -53,6 +54,7 @@ public final class InMemoryStore implements Store, StoreFixture {
     private final Unhandled unhandled;
     private final Answers answers;
     private final MemorySagas sagas;
+    private final SagaWaits sagaWaits;
     private final DeadLetters deadLetters;
     private final Retries retries;
     private final Pauses pauses;
@@ -78,6 +80,7 @@ public final class InMemoryStore implements Store, StoreFixture {
         this.unhandled = new Unhandled(kept, kept);
         this.answers = new MemoryAnswers(database);
         this.sagas = new MemorySagas(database, records);
+        this.sagaWaits = new MemorySagaWaits(database, sagas);
         this.deadLetters = RecordedDeadLetters.of(new MemoryDeadLetters(database, kept));
         this.retries = new MemoryRetries(database, kept);
         this.pauses = new MemoryPauses(database);
@@ -145,6 +148,11 @@ public final class InMemoryStore implements Store, StoreFixture {
     @Override
     public SagaStore sagaStore() {
         return sagas;
+    }
+
+    @Override
+    public SagaWaits sagaWaits() {
+        return sagaWaits;
     }
 
     @Override

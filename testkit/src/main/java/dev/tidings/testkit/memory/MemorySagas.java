@@ -131,12 +131,32 @@ final class MemorySagas implements SagaStore, Sagas {
             throws SQLException {
         return MemoryConnection.write(database, connection, transaction -> {
             locks.take(transaction, saga.id());
-            var row = rows.get(saga.id());
-            var before = row == null ? uncommitted.get(saga.id()) : row.saga();
+            var before = begun(saga.id());
             if (before == null || before.revision() != saga.revision()) return false;
             transaction.add(() -> rows.computeIfPresent(saga.id(), (id, same) -> changed(same, saga, entry, heard)));
             return true;
         });
+    }
+
+    /** Returns a saga, even if its start has not committed yet. The caller holds the lock of the database. */
+    @Nullable
+    KeptSaga begun(UUID id) {
+        var row = rows.get(id);
+        return row == null ? uncommitted.get(id) : row.saga();
+    }
+
+    void lockRow(MemoryTransaction transaction, UUID id) throws SQLException {
+        locks.take(transaction, id);
+    }
+
+    /** Adds an entry to the log of a locked saga. Of the saga itself, only the revision changes. */
+    void note(MemoryTransaction transaction, UUID id, String cause, String causeId, String steps) {
+        transaction.add(() -> rows.computeIfPresent(id, (same, row) -> {
+            var saga = row.saga();
+            var log = new ArrayList<>(row.log());
+            log.add(transition(database.now(), new Entry(cause, causeId, saga.status(), steps), saga, null));
+            return new Row(saga.revised(), row.asked(), row.failing(), row.begun(), row.changed(), List.copyOf(log));
+        }));
     }
 
     private Row changed(Row before, KeptSaga saga, @Nullable Entry entry, boolean heard) {

@@ -37,6 +37,20 @@ final class MemoryTransaction {
         changes.add(change);
     }
 
+    void add(Runnable atCommit, Runnable atRollback) {
+        add(new Change() {
+            @Override
+            public void commit() {
+                atCommit.run();
+            }
+
+            @Override
+            public void rollBack() {
+                atRollback.run();
+            }
+        });
+    }
+
     /** Returns the number of changes so far, for {@link #rollBackTo}. */
     int written() {
         return changes.size();

@@ -3,13 +3,20 @@ package dev.tidings.testkit.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tidings.saga.SagaStatus;
+import dev.tidings.spi.store.KeptProgress;
+import dev.tidings.spi.store.KeptSaga;
+import dev.tidings.spi.store.SagaWaits.Declared;
 import dev.tidings.testkit.contract.store.Claimant;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.contract.store.StoreSteps;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class InMemoryStoreTest implements StoreContract {
@@ -59,6 +66,25 @@ class InMemoryStoreTest implements StoreContract {
             second.rollback();
 
             assertThat(waiting.join()).isTrue();
+        }
+    }
+
+    @Test
+    void a_silent_version_stays_in_use_for_ten_minutes_or_while_it_has_sagas() throws Exception {
+        var now = new AtomicReference<>(Instant.EPOCH);
+        var timed = InMemoryStore.create(now::get);
+        var waits = timed.sagaWaits();
+        for (int version : List.of(2, 3))
+            waits.announce(List.of(new Declared("order", version, "review", List.of("approved"))));
+        var saga = new KeptSaga(
+                UUID.randomUUID(), "order", 3, "key", SagaStatus.RUNNING, "{}", KeptProgress.NONE, null, "c", 0);
+        try (var connection = timed.dataSource().getConnection()) {
+            timed.sagaStore().begin(connection, saga, null);
+
+            now.set(Instant.ofEpochSecond(599));
+            assertThat(waits.laterVersions(connection, "order", 1, "approved")).containsExactly(2, 3);
+            now.set(Instant.ofEpochSecond(600));
+            assertThat(waits.laterVersions(connection, "order", 1, "approved")).containsExactly(3);
         }
     }
 

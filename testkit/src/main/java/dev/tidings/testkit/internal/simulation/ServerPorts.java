@@ -16,6 +16,8 @@ import dev.tidings.spi.store.ProjectionLog.Owner;
 import dev.tidings.spi.store.ProjectionLog.Shard;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Returns;
+import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.Unhandled;
@@ -164,6 +166,16 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
         return new Unhandled(
                 port(UnhandledMessages.class, server -> server.unhandled().messages()),
                 port(Returns.class, server -> server.unhandled().returns()));
+    }
+
+    @Override
+    public SagaStore sagaStore() {
+        return port(SagaStore.class, InMemoryStore::sagaStore);
+    }
+
+    @Override
+    public SagaWaits sagaWaits() {
+        return port(SagaWaits.class, InMemoryStore::sagaWaits);
     }
 
     @Override

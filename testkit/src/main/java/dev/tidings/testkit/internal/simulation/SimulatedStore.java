@@ -16,6 +16,7 @@ import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
@@ -306,6 +307,12 @@ public final class SimulatedStore extends ForwardingStore {
     @Override
     public SagaStore sagaStore() {
         return sagaStore;
+    }
+
+    @Override
+    public @Nullable SagaWaits sagaWaits() {
+        var waits = super.sagaWaits();
+        return waits == null ? null : port(SagaWaits.class, wiring.waits(waits));
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.tidings.spi.store.OutboxSignal;
 import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.UnhandledMessages;
 
 /** Replacements for parts of a service. A test plants a bug with them, which the simulation must find. */
@@ -64,6 +65,10 @@ public interface Wiring {
     }
 
     default SagaStore sagas(SagaStore sound) {
+        return sound;
+    }
+
+    default SagaWaits waits(SagaWaits sound) {
         return sound;
     }
 
