@@ -71,6 +71,20 @@ final class GrownTables {
         insert into {schema}.saga_participation (saga, step, done_type, done)
         select id::text, 'inventory', 'reserved', '{}' from {schema}.saga""";
 
+    /** Each saga has a wait and an event. Half of the waits share a key. No instance has announced its steps lately. */
+    private static final String WAITS = """
+        insert into {schema}.saga_wait (saga, step, name, key, types, until, is_open)
+        select id, 'review', name, case when right(key, 1) < '5' then 'all' else key end,
+               '{thing.moved}', due_at, status = 'RUNNING'
+          from {schema}.saga where key like 'k%';
+        insert into {schema}.saga_event (name, step, key, identity, message_id, type, expires_at, delete_at, queue,
+                                         exchange, routing_key, properties, body)
+        select 'order', 'review', 'k' || i, sha256(i::text::bytea), 'm' || i, 'thing.moved', now() + interval '1 day',
+               now() + interval '1 day', '{queue}', 'things', 'thing.moved', '{}', ''
+          from generate_series(1, {rows}) i;
+        insert into {schema}.saga_wait_step
+        select 'order', i, 'review', '{thing.moved}', now() - interval '1 day' from generate_series(1, 2) i""";
+
     private static final String INBOX = """
         insert into {schema}.inbox (consumer, source, id, time)
         select '{queue}', 'urn:tidings:test', 'm' || i, now() from generate_series(1, {rows}) i;
@@ -114,6 +128,11 @@ final class GrownTables {
         for (var table : new String[] {OUTBOX, SCHEDULED, UNHANDLED, SAGAS, INBOX, EVENTS}) execute(table);
     }
 
+    void growWaits() throws SQLException {
+        execute(SAGAS);
+        execute(WAITS);
+    }
+
     /** Makes all held rows due. */
     void freeHeldRows() throws SQLException {
         execute("update {schema}.outbox set held_until = now() where held_until is not null");
@@ -126,7 +145,7 @@ final class GrownTables {
 
     /** Leaves the statistics of tables that were empty for a moment. A rollback does not restore the number of rows. */
     void analyzeWhileEmpty() throws SQLException {
-        for (var table : new String[] {"outbox", "scheduled", "unhandled", "saga"})
+        for (var table : new String[] {"outbox", "scheduled", "unhandled", "saga", "saga_wait", "saga_event"})
             execute("begin; delete from {schema}.%1$s; analyze {schema}.%1$s; rollback; discard plans"
                     .formatted(table));
     }
@@ -142,7 +161,7 @@ final class GrownTables {
     /** Drops the schemas of all tests. */
     static void dropAll(DataSource dataSource) throws SQLException {
         for (var schema : new String[] {
-            "grown", "large", "hinted", "held", "chain", "schedule", "sagas", "stream", "few1", "few3000"
+            "grown", "large", "hinted", "held", "chain", "schedule", "sagas", "stream", "waits", "few1", "few3000"
         }) new GrownTables(dataSource, schema).execute("drop schema if exists {schema} cascade");
     }
 

@@ -143,6 +143,21 @@ interface PlansContract {
         return Stream.concat(before, measured("stream", stream.statements(), "a long stream", LongStream.FEW_PAGES));
     }
 
+    /** Plans are made for empty tables, and then again for each kind of statistics. */
+    @TestFactory
+    default Stream<DynamicTest> the_number_of_waiting_sagas_costs_nothing() throws Exception {
+        var tables = GrownTables.small(pool(), "waits");
+        var statements = new WaitStatements(pool(), "waits").all();
+        for (var statement : statements.values()) for (int time = 0; time < 12; time++) statement.run();
+        tables.growWaits();
+        var grown = measured("waits", statements, "waits that have grown", WaitStatements.FEW_PAGES);
+        tables.analyzeWhileEmpty();
+        var empty = measured("waits", statements, "waits that count as empty", WaitStatements.FEW_PAGES);
+        tables.analyze();
+        var large = measured("waits", statements, "many waits", WaitStatements.FEW_PAGES);
+        return Stream.of(grown, empty, large).flatMap(tests -> tests);
+    }
+
     private static DynamicTest readsFewerPages(String work, long read, int limit) {
         return DynamicTest.dynamicTest(
                 "%s: %d pages".formatted(work, read),
@@ -193,6 +208,8 @@ interface PlansContract {
                         "operations_forget",
                         "outbox_obstacle",
                         "saga_begin",
+                        "saga_event_keep",
+                        "saga_wait_open",
                         "store_fail",
                         "store_version",
                         "try_lock_subject");

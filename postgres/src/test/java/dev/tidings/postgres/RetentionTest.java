@@ -186,6 +186,25 @@ class RetentionTest {
         assertThat(pauses).hasValue(3);
     }
 
+    /** Saga 2 keeps its key, because the id of its start event has no time. */
+    @Test
+    void the_waits_of_a_saga_are_deleted_with_it() throws SQLException {
+        world.execute("""
+            insert into {schema}.saga (id, name, version, key, status, state, progress, correlation_id, changed_at)
+            select ('01800000-0000-7000-8000-00000000000' || n)::uuid, 'order', 1, n,
+                   case n when 1 then 'RUNNING' else 'COMPLETED' end, '{}', '{}', 'c', now() - interval '31 days'
+              from generate_series(1, 3) n;
+            insert into {schema}.saga_transition (saga, revision, cause, cause_id, to_status, steps)
+            select id, 0, 'order.placed', case key when '2' then 'own' else id::text end, 'RUNNING', '' from {schema}.saga;
+            insert into {schema}.saga_wait (saga, step, name, key, types, is_open)
+            select id, 'review', name, key, '{}', status = 'RUNNING' from {schema}.saga""");
+
+        forget(MONTH);
+
+        assertThat(world.texts("select key from {schema}.saga order by key")).containsExactly("1", "2");
+        assertThat(world.texts("select key from {schema}.saga_wait")).containsExactly("1");
+    }
+
     /** Completes the saga of o1, and moves it and its answers into the past. */
     private Tidings completeLongAgo(PublishOptions start) throws SQLException {
         var orders = services.orders();

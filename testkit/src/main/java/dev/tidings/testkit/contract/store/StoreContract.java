@@ -26,6 +26,8 @@ public interface StoreContract
                 RetriesContract,
                 SagaContract,
                 SagaCommandsContract,
+                SagaEventsContract,
+                SagaWaitsContract,
                 AnswersContract,
                 AttentionContract,
                 BacklogsContract,
