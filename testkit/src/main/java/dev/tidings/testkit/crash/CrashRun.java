@@ -7,6 +7,8 @@ import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.saga.Sagas.SagaFilter;
+import dev.tidings.saga.Sagas.SagaView;
+import dev.tidings.saga.StepPhase;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.store.OutboxView;
@@ -185,10 +187,18 @@ final class CrashRun {
         return appended;
     }
 
-    /** Returns whether each saga has ended or waits for a person. */
+    /** Returns whether each saga has ended, waits for a person, or waits longer than a run lasts. */
     private boolean areSagasAtRest() throws SQLException {
         if (database.seen().sagaStore().unended().isEmpty()) return true;
-        return database.seen().sagas().list(SagaFilter.ALL, MOST_SAGAS).stream().allMatch(saga -> saga.due() == null);
+        return database.seen().sagas().list(SagaFilter.ALL, MOST_SAGAS).stream().allMatch(CrashRun::rests);
+    }
+
+    /** A waiting step runs without having sent a command. */
+    private static boolean rests(SagaView saga) {
+        var due = saga.due();
+        if (due == null) return true;
+        return due.isAfter(saga.changed().plus(LONGEST))
+                && saga.steps().stream().anyMatch(step -> step.phase() == StepPhase.RUNNING && step.attempt() == 0);
     }
 
     private boolean isEmpty(String queue) {

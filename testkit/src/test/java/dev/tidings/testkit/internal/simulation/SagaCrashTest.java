@@ -28,6 +28,9 @@ class SagaCrashTest {
     @EventType("meal.ordered")
     record MealOrdered(@Subject String table, int dishes) {}
 
+    @EventType("meal.tasted")
+    record MealTasted(@Subject String table) {}
+
     @EventType("meal.served")
     record MealServed(@Subject String table) {}
 
@@ -151,6 +154,27 @@ class SagaCrashTest {
     void external_effects_survive_every_crash_or_are_undone() throws Exception {
         tell(TidingsTest.inMemory().interleavings(4).check(schedule -> elsewhere(schedule, ofSeconds(30))));
         tell(TidingsTest.inMemory().interleavings(4).check(schedule -> elsewhere(schedule, Duration.ofMillis(400))));
+    }
+
+    @Test
+    void a_wait_survives_every_crash_and_may_outlast_the_run() throws Exception {
+        var saga = Saga.named("tasting", 1, Meal.class)
+                .startedBy(MealOrdered.class, MealOrdered::table, e -> new Meal(e.table(), e.dishes()))
+                .waitFor(
+                        "taste",
+                        Meal::table,
+                        wait -> wait.on(MealTasted.class, MealTasted::table, (s, e) -> Outcome.proceed(s))
+                                .timeout(Duration.ofDays(2), Outcome::proceed))
+                .completedBy(MealServed.class, s -> new MealServed(s.table()));
+
+        tell(TidingsTest.inMemory()
+                .interleavings(2)
+                .check(schedule -> schedule.service(tidings -> tidings.saga(saga))
+                        .arrives(new MealOrdered("one", 2), new MealTasted("one"), new MealOrdered("two", 2))
+                        .invariant("only the tasted meal is served", outcome -> {
+                            assertThat(outcome.published(MealServed.class)).containsExactly(new MealServed("one"));
+                            assertThat(outcome.deadLetters()).isEmpty();
+                        })));
     }
 
     /** The money is at a bank without transactions. */
