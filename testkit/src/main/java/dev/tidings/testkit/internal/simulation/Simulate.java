@@ -34,8 +34,9 @@ public final class Simulate {
         return tally.summary(Duration.ofNanos(System.nanoTime() - began));
     }
 
-    /** Every fifth schedule tests the event store. */
+    /** Every fifth schedule tests the event store. Without failovers, every twentieth tests sagas that wait. */
     private static ScheduleResult run(long seed, Failovers failovers) {
+        if (seed % 20 == 7 && failovers == Failovers.NONE) return new WaitSchedule(seed, Wiring.SOUND).run();
         return seed % 5 == 0
                 ? new EventSchedule(seed, Wiring.SOUND, failovers).run()
                 : new DeliverySchedule(seed, Wiring.SOUND, failovers).run();
