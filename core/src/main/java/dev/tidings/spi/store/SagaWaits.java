@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An event <em>fits</em> a wait if both have the same {@link Match}, the wait names its type, it had not expired when
  * the wait was opened, and no event with its source and id has counted for the saga.
  *
- * <p>If one transaction opens a wait while another keeps an event, at least one sees the other: {@link #open} returns
- * true, or {@link #waiters} after {@link #keep} returns the wait.
+ * <p>If one transaction opens a wait while another keeps an event, the later one waits and sees the other: {@link #open}
+ * returns true, or {@link #waiters} after {@link #keep} returns the wait. Two that open waits do not wait for each other.
  */
 public interface SagaWaits {
 
@@ -27,7 +27,7 @@ public interface SagaWaits {
      *
      * @param key null if the step waits only for a time
      * @param until null without a limit
-     * @return whether an event fits already; if in doubt, true
+     * @return whether an event fits already; also true if the isolation level may hide it
      */
     boolean open(Connection transaction, UUID saga, Declared step, @Nullable String key, @Nullable Instant until)
             throws SQLException;
