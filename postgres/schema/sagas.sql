@@ -59,7 +59,6 @@ CREATE INDEX saga_unended ON saga (name, version, id) WHERE status = ANY (ARRAY[
 -- The events that sagas may wait for, as they were received. One row for each step and key that an event has.
 create table saga_event (
     name        text not null,
-    -- Empty for an event that an instance hands over to a later version of the saga.
     step        text not null,
     key         text not null,
     -- For each key, rises in the order of the commits.
@@ -147,7 +146,7 @@ CREATE INDEX saga_wait_key ON saga_wait (key, name, step, saga) WHERE key IS NOT
 -- Finds overdue waits.
 CREATE INDEX saga_wait_until ON saga_wait (until) WHERE is_open AND until IS NOT NULL;
 
--- The waiting steps of each version of a saga. Running instances renew seen_at every minute.
+-- The waiting steps of each version of a saga. Running instances renew seen_at every 20 seconds.
 create table saga_wait_step (
     name    text not null,
     version integer not null,
@@ -274,18 +273,6 @@ begin
     return cardinality(free);
 end $$;
 
--- Returns the first event that is kept for a step and a key.
-create function saga_event_first(of_name text, of_step text, of_key text)
-    returns SETOF saga_event
-    language plpgsql stable
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
-as $$
-begin
-    return query
-    select * from saga_event e where e.key = of_key and e.name = of_name and e.step = of_step order by e.position limit 1;
-end $$;
-
 -- Deletes expired events, and returns the number of rows that it has looked at. An event that a wait has not seen stays
 -- for another hour.
 create function saga_event_forget(row_limit integer)
@@ -331,7 +318,8 @@ begin
             expires, of_queue, of_exchange, of_routing_key, of_properties, of_body);
 end $$;
 
--- Returns the first event above a position that fits a wait. An event counts for only one step of a saga.
+-- Returns the first event above a position that fits a wait. An event counts for only one step of a saga, and the
+-- start event for none. A deployment may have added types since the wait began.
 create function saga_event_next(of_saga uuid, of_step text, after_position bigint)
     returns SETOF saga_event
     language plpgsql stable
@@ -340,13 +328,20 @@ create function saga_event_next(of_saga uuid, of_step text, after_position bigin
 as $$
 declare
     w saga_wait;
+    began record;
     used constant bytea[] := array(select o.counted from saga_wait o where o.saga = of_saga and o.counted is not null);
 begin
     select * into w from saga_wait o where o.saga = of_saga and o.step = of_step;
+    select t.cause, t.cause_id into began from saga_transition t
+     where t.saga = of_saga and t.revision <= 1 and t.from_status is null;
+    w.types := w.types || (select d.types from saga_wait_step d
+                            where d.name = w.name and d.version = (select s.version from saga s where s.id = of_saga)
+                              and d.step = w.step);
     return query
     select * from saga_event e
      where e.key = w.key and e.name = w.name and e.step = w.step and e.position > after_position
        and e.expires_at >= w.since and e.type = any(w.types) and e.identity <> all(used)
+       and (e.type, e.message_id) is distinct from (began.cause, began.cause_id)
      order by e.position limit 1;
 end $$;
 
@@ -370,24 +365,6 @@ create function saga_find(of_name text, of_key text)
 as $$
 begin
     return query select * from saga s where s.name = of_name and s.key = of_key;
-end $$;
-
--- Returns the higher versions of a saga that wait for a type, and are in use.
-create function saga_later_versions(of_name text, of_version integer, of_type text)
-    returns SETOF integer
-    language plpgsql stable
-    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
-        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
-as $$
-begin
-    return query
-    select distinct d.version from saga_wait_step d
-     where d.name = of_name and d.version > of_version and of_type = any(d.types)
-       and (d.seen_at > now() - interval '10 minutes'
-            or (select true from saga s
-                 where s.name = d.name and s.version = d.version and s.status in ('RUNNING', 'COMPENSATING', 'STUCK')
-                 limit 1))
-     order by 1;
 end $$;
 
 -- Returns a saga by its id, and locks it until the transaction ends.
@@ -540,6 +517,24 @@ begin
     insert into saga_wait (saga, step, name, key, types, until) values (of_saga, of_step, of_name, of_key, of_types, ends);
     return of_key is not null and (current_setting('transaction_isolation') <> 'read committed'
                                    or exists (select from saga_event_next(of_saga, of_step, 0)));
+end $$;
+
+-- Returns the highest version of a saga that waits for events and is in use, or 0.
+create function saga_wait_version(of_name text)
+    returns integer
+    language plpgsql stable
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off
+        set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan
+as $$
+begin
+    return coalesce((
+        select d.version from saga_wait_step d
+         where d.name = of_name and d.types <> '{}'
+           and (d.seen_at > now() - interval '1 minute'
+                or (select true from saga s
+                     where s.name = d.name and s.version = d.version and s.status in ('RUNNING', 'COMPENSATING', 'STUCK')
+                     limit 1))
+         order by d.version desc limit 1), 0);
 end $$;
 
 -- Returns a page of the waits with a key. The comparison of rows keeps the planner from using the primary key.

@@ -68,7 +68,7 @@ class SagaCommandTest {
                         "since 2020-01-01T00:00:00Z, no limit",
                         "rest waits for a time",
                         "until 2020-01-03T00:00:00Z (overdue)",
-                        "bank: no longer waiting, so this event changed nothing");
+                        "bank: no longer waiting, so this step ignored the event");
         assertThat(rows.run("saga", "show", ID.toString(), "--json")
                         .json()
                         .path("waits")

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A wait needs at least one {@link #on}, and one of {@link #timeout}, {@link #timeoutAt} and {@link #withoutTimeout}.
  *
- * <p>The first event ends the wait. Events with the same subject come in order, unless one is being retried. An event
- * counts for each saga that waits with its key, but for only one step of each. The saga's log shows up to ten events
- * that come too late for a step.
+ * <p>The first event ends the wait. Events with the same key keep the order of their queue, unless one is being retried.
+ * An event counts for each saga that waits with its key, but only once: as its start, or for one step. The saga's log
+ * shows up to ten events that come too late for a step.
  *
- * <p>A message that is no CloudEvent has neither an id nor a subject here. So it has no order, and its duplicate can
- * count for a second step.
+ * <p>A message that is no CloudEvent has no id here. So it can count for a step although it has started the saga, and its
+ * duplicate can count for a second step.
  *
  * @param <S> the saga's state
  */
@@ -42,7 +42,8 @@ public interface Wait<S> {
      * Ends the wait after a time, which begins when the saga reaches the step.
      *
      * <p>An event that is already in the saga's queue counts as in time, unless it is being retried. After an outage,
-     * the timeout waits up to 30 s longer, so that delayed events come first.
+     * the timeout waits up to 30 s longer, so that delayed events come first. So an event from after the end can count
+     * too. For a strict limit, compare a time of the event in {@link #on}.
      *
      * @param onTimeout {@code Outcome::proceed} to go on; {@link Outcome#fail} to compensate
      */
@@ -56,7 +57,7 @@ public interface Wait<S> {
 
     /**
      * Sets how long an event is kept for a saga that has not reached this step, or has not started. With zero, only
-     * events during the wait count.
+     * events that Tidings receives during the wait count.
      *
      * <p>Default: seven days, plus the durations of the waits before this one. If one of those has no fixed duration,
      * this call is required.
@@ -65,7 +66,8 @@ public interface Wait<S> {
 
     /**
      * Lets an event count only if it has the same value of an extension as the saga's context. Use it if keys are
-     * unique only within a tenant. The name and the value become a part of the key.
+     * unique only within a tenant. The name and the value become a part of the key. The key of {@link
+     * Saga#startedBy} must still be unique among all tenants; a start event that breaks this is a dead letter.
      *
      * @param extension one that the application propagates, such as {@code tenant}
      */

@@ -20,9 +20,8 @@ final class PostgresSagaWaits implements SagaWaits {
     private static final String NEXT = "select * from {schema}.saga_event_next(?, ?, ?)";
     private static final String CLOSE = "select {schema}.saga_wait_close(?, ?, ?)";
     private static final String KEEP = "select {schema}.saga_event_keep(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    private static final String FIRST = "select * from {schema}.saga_event_first(?, ?, ?)";
     private static final String WAITERS = "select * from {schema}.saga_waiters(?, ?, ?, ?, ?)";
-    private static final String LATER = "select * from {schema}.saga_later_versions(?, ?, ?)";
+    private static final String NEWEST = "select {schema}.saga_wait_version(?)";
     private static final String FORGET = "select {schema}.saga_event_forget(?)";
 
     /** All instances lock the rows in the same order. */
@@ -89,14 +88,6 @@ final class PostgresSagaWaits implements SagaWaits {
     }
 
     @Override
-    public @Nullable IncomingMessage first(Connection transaction, Match match) throws SQLException {
-        try (var statement = prepare(transaction, FIRST, match.saga(), match.step(), match.key());
-                var row = statement.executeQuery()) {
-            return row.next() ? message(row) : null;
-        }
-    }
-
-    @Override
     public List<Waiter> waiters(Connection transaction, Match match, @Nullable UUID after, int limit)
             throws SQLException {
         var from = after == null ? new UUID(0, 0) : after;
@@ -126,14 +117,13 @@ final class PostgresSagaWaits implements SagaWaits {
     }
 
     @Override
-    public List<Integer> laterVersions(Connection transaction, String saga, int version, String type)
-            throws SQLException {
-        try (var statement = prepare(transaction, LATER, saga, version, type);
-                var rows = statement.executeQuery()) {
-            var all = new ArrayList<Integer>();
-            while (rows.next()) all.add(rows.getInt(1));
-            return all;
-        }
+    public int newestVersion(String saga) throws SQLException {
+        return database.call(connection -> {
+            try (var statement = prepare(connection, NEWEST, saga);
+                    var row = statement.executeQuery()) {
+                return row.next() ? row.getInt(1) : 0;
+            }
+        });
     }
 
     @Override

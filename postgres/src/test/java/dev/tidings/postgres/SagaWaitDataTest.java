@@ -35,7 +35,6 @@ class SagaWaitDataTest {
     @RegisterExtension
     final World world = new World();
 
-    private final OrderServices services = new OrderServices(world);
     private final Reviews reviews = new Reviews(world);
 
     private static PublishOptions of(String tenant) {
@@ -85,6 +84,18 @@ class SagaWaitDataTest {
         orders.publisher().publish(new Approved("o1", "acme"), of("acme"));
 
         assertThat(reviews.end("o1")).isEqualTo("COMPLETED acme");
+    }
+
+    @Test
+    void a_start_whose_key_another_tenant_has_taken_is_parked() {
+        var saga = Orders.begun(1)
+                .waitFor("review", OrderState::order, wait -> approval(wait).within("tenant"));
+        var orders = world.start(application -> application.saga(saga).propagate("tenant"));
+
+        for (var tenant : List.of("acme", "globex")) orders.publisher().publish(new Placed("o1", 1, false), of(tenant));
+
+        await().until(() -> world.deadLetters() == 1);
+        assertThat(world.text("select detail from {schema}.unhandled")).contains("for another tenant");
     }
 
     @EventType("review.signed")

@@ -63,7 +63,7 @@ class SagaWaitRowsTest {
 
             waits().forget(10);
 
-            assertThat(waits().first(connection, MATCH)).isNull();
+            assertThat(waits().next(connection, SAGA, "review", 0)).isNull();
             assertThat(waits().waiters(connection, MATCH, null, 10)).containsExactly(new Waiter(SAGA, 0, "", false));
             waits().close(connection, SAGA, "review", 0);
             assertThat(waits().waiters(connection, MATCH, null, 10)).isEmpty();
@@ -72,18 +72,15 @@ class SagaWaitRowsTest {
 
     @Test
     void a_silent_version_stays_in_use_only_while_it_has_sagas() throws SQLException {
-        var type = REVIEW.types().getFirst();
         waits().announce(List.of(REVIEW));
-        schema.get().execute("update {schema}.saga_wait_step set seen_at = now() - interval '10 minutes'");
-        try (var connection = schema.get().dataSource().getConnection()) {
-            assertThat(waits().laterVersions(connection, "order", 0, type)).containsExactly(1);
+        schema.get().execute("update {schema}.saga_wait_step set seen_at = now() - interval '1 minute'");
+        assertThat(waits().newestVersion("order")).isEqualTo(1);
 
-            schema.get().execute("update {schema}.saga set status = 'COMPLETED'");
-            assertThat(waits().laterVersions(connection, "order", 0, type)).isEmpty();
+        schema.get().execute("update {schema}.saga set status = 'COMPLETED'");
+        assertThat(waits().newestVersion("order")).isZero();
 
-            waits().announce(List.of(REVIEW));
-            assertThat(waits().laterVersions(connection, "order", 0, type)).containsExactly(1);
-        }
+        waits().announce(List.of(REVIEW));
+        assertThat(waits().newestVersion("order")).isEqualTo(1);
     }
 
     private static SagaWaits waits() {

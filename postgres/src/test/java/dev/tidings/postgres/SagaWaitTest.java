@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.ConfigurationException;
 import dev.tidings.PublishOptions;
 import dev.tidings.postgres.Orders.OrderState;
+import dev.tidings.postgres.Orders.Placed;
 import dev.tidings.postgres.Reviews.Approved;
 import dev.tidings.postgres.Reviews.Refused;
 import dev.tidings.saga.Outcome;
@@ -62,6 +63,26 @@ class SagaWaitTest {
 
         assertThat(reviews.end("o1")).isEqualTo("COMPLETED ada");
         assertThat(reviews.late()).containsExactly("review.refused");
+    }
+
+    @Test
+    void the_start_event_does_not_end_a_wait_for_its_own_type() {
+        var orders = services.orders(Orders.begun(1)
+                .local("note", (s, tx) -> s)
+                .waitFor(
+                        "next",
+                        OrderState::order,
+                        wait -> wait.on(
+                                        Placed.class,
+                                        Placed::order,
+                                        (s, event) -> proceed(s.charged("#" + event.quantity())))
+                                .withoutTimeout()));
+        OrderServices.place(orders, "o1", 1);
+        reviews.awaitOpen(1);
+
+        OrderServices.place(orders, "o1", 2);
+
+        assertThat(reviews.end("o1")).isEqualTo("COMPLETED #2");
     }
 
     @Test
@@ -178,6 +199,7 @@ class SagaWaitTest {
                         wait -> wait.on(Refused.class, Refused::order, (s, event) -> proceed(s))),
                 ".withoutTimeout()");
         assertRefused(reviewed(begun.sleepUntil("a", s -> Instant.MAX)), ".keepEarlyEvents(…) to review");
+        assertRefused(reviewed(begun).deadline(ofDays(1)), "Extend the deadline");
         assertRefused(reviewed(shipped), ".otherwise(…)");
         assertRefused(
                 begun.waitFor("a", OrderState::order, wait -> approval(wait).within("tenant")), "Propagate it");

@@ -62,10 +62,7 @@ final class WaitStatements {
                 "find a page of many waits",
                 withWait((connection, saga, match) ->
                         waits.waiters(connection, match("all"), new UUID(Long.MIN_VALUE, 0), 10)));
-        all.put("find the first event", withWait((connection, saga, match) -> waits.first(connection, match("k5"))));
-        all.put(
-                "find later versions",
-                withWait((connection, saga, match) -> waits.laterVersions(connection, "order", 0, "thing.moved")));
+        all.put("find the newest version", () -> waits.newestVersion("order"));
         all.put("forget expired events", () -> {
             withWait((connection, saga, match) -> {
                         waits.keep(connection, match, event("needed"), Duration.ZERO);

@@ -116,7 +116,7 @@ class WaitPagesTest {
         assertThat(page.select("#history").text())
                 .containsSubsequence(
                         "review: waiting → done",
-                        "review.escalated review: no longer waiting, so this event changed nothing",
+                        "review.escalated review: no longer waiting, so this step ignored the event",
                         "delivery: waiting → given up");
         assertThat(operator.json("api/v1/" + address(console)).has("waits")).isFalse();
     }

@@ -214,6 +214,7 @@ public final class Assembly {
                 new SagaEngine.Parts(
                         kept.sagaStore(),
                         kept.sagaWaits(),
+                        kept.sagas(),
                         types,
                         kept.answers(),
                         horizon,

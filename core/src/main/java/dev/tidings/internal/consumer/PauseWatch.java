@@ -73,7 +73,8 @@ final class PauseWatch {
         try {
             var reasons = pauses.list().stream().collect(Collectors.toMap(Pauses.Pause::queue, Pauses.Pause::why));
             for (var consumer : consumers) {
-                apply(consumer, reasons.get(consumer.queue()));
+                var why = reasons.get(consumer.queue());
+                apply(consumer, why != null ? why : consumer.whyStandBack());
                 consumer.databaseIsSilent(false); // after the pause, or the consumer would fetch in between
             }
             hasLooked = true;

@@ -68,12 +68,13 @@ final class QueueConsumer {
                 subscription.queue(),
                 subscription.concurrency(),
                 message -> message.claim() != null,
-                batches == null ? this::handle : first -> handleWithOthers(first, batches),
+                batches == null ? this::handleInTurn : first -> handleWithOthers(first, batches),
                 environment);
-        this.order = subscription.isOrdered()
+        var joint = subscription.jointHandler();
+        this.order = subscription.isOrdered() && joint == null
                 ? new SubjectOrder<>(QueueConsumer::subjectOf, InboundMessage::open, workers::submit)
                 : null;
-        var joint = subscription.jointHandler();
+
         this.turns = joint == null ? null : new EarlierFirst(joint, environment);
         this.fetching = new Fetching(subscription, broker, parts, this::receive, environment);
     }
@@ -165,6 +166,11 @@ final class QueueConsumer {
         return subscription.queue();
     }
 
+    @Nullable
+    String whyStandBack() {
+        return subscription.whyStandBack();
+    }
+
     /** Returns whether the state has changed. */
     boolean setPaused(boolean paused) {
         boolean changes = parts.gates().pause().set(paused);
@@ -225,6 +231,7 @@ final class QueueConsumer {
 
     private void receive(InboundMessage message) {
         if (!message.redelivered()) message.publishedAfter(lastEmpty.time());
+        if (turns != null && subscription.isOrdered()) message.content(); // or all later ones would wait for it
         if (isStopping()) message.giveBack();
         else if (order != null) order.submit(message);
         else if (turns != null) turns.submit(message, workers::submit);

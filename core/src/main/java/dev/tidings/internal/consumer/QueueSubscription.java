@@ -230,6 +230,12 @@ public final class QueueSubscription implements Subscription {
         return settings.joint();
     }
 
+    @Nullable
+    String whyStandBack() {
+        var joint = settings.joint();
+        return joint == null ? null : joint.whyStandBack();
+    }
+
     @Override
     public QueueSubscription typeFrom(Place place) {
         return with(settings.bare(bareRules().type(place)));

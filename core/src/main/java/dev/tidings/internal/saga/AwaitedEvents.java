@@ -1,7 +1,5 @@
 package dev.tidings.internal.saga;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.tidings.Correlation;
 import dev.tidings.Message;
 import dev.tidings.Ordering;
@@ -11,12 +9,9 @@ import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.publish.BinaryHeaders;
-import dev.tidings.internal.saga.WaitSignal.Handover;
 import dev.tidings.internal.saga.WaitSignal.Spread;
 import dev.tidings.internal.saga.WaitSignal.TimeIsUp;
 import dev.tidings.spi.IncomingMessage;
-import dev.tidings.spi.InvalidMessageException;
-import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.SagaWaits;
@@ -27,7 +22,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.BinaryOperator;
 
 /**
@@ -39,32 +33,27 @@ final class AwaitedEvents {
     /** The most sagas that one transaction tells. */
     private static final int PAGE = 100;
 
-    /** The step under which an event is kept for a later version. No definition can have this name. */
-    private static final String HANDOVER = "";
-
-    private static final Duration HANDOVER_TIME = Duration.ofDays(7);
-
     /** The store locks keys, so all transactions take them in one order. */
     private static final Comparator<Match> LOCK_ORDER =
             Comparator.comparing(Match::key).thenComparing(Match::step);
 
     private final String name;
-    private final int newest;
+    private final EventTurns turns;
     private final List<VersionWaits> versions;
     private final MessageTypes events;
-    private final MessageFormat format;
+
     private final SagaWaits store;
 
     /** @param processes the newest last */
     AwaitedEvents(List<SagaProcess<?>> processes, VersionWaits.Parts parts) {
         this.name = processes.getLast().saga().name();
-        this.newest = processes.getLast().saga().version();
+        this.turns = new EventTurns(processes, parts.store());
         this.versions = processes.stream().map(SagaProcess::waits).toList();
         this.events = parts.types()
                 .resolve(processes.stream()
                         .flatMap(each -> each.saga().awaited().stream())
                         .toList());
-        this.format = parts.format();
+
         this.store = parts.store();
     }
 
@@ -72,42 +61,24 @@ final class AwaitedEvents {
     Subscription subscription() {
         var subscription = QueueSubscription.of(SagaQueues.events(name))
                 .ordered(Ordering.SKIP)
+                .batched(1, turns)
                 .keptBy(Spread.class, (message, incoming, tx) -> spread((Spread) message.data(), message, tx))
                 .keptBy(TimeIsUp.class, (message, incoming, tx) -> passOn((TimeIsUp) message.data(), tx));
-        for (var type : events.all()) subscription = subscription.keptBy(type.javaClass(), this::received);
+        for (var type : events.all()) subscription = subscription.keptBy(type.javaClass(), this::keep);
         return events.all().stream().anyMatch(MessageType::isEventClass)
                 ? subscription.toleratingBare(Place.header(BinaryHeaders.TYPE_ID))
                 : subscription;
     }
 
-    private void received(Message<?> message, IncomingMessage incoming, Transaction tx) throws SQLException {
-        keep(message, incoming, tx);
-        var later = store.laterVersions(tx.connection(), name, newest, message.type());
-        if (later.isEmpty()) return;
-        // A later version may need the event under keys that this instance cannot compute.
-        var key = UUID.nameUUIDFromBytes((message.source() + " " + message.id()).getBytes(UTF_8))
-                .toString();
-        store.keep(tx.connection(), new Match(name, HANDOVER, key), eventOf(message, incoming), HANDOVER_TIME);
-        for (int version : later) tx.publish(new Handover(key), WaitSignal.toQueue(SagaQueues.replies(name, version)));
-    }
-
-    void takeOver(Handover handover, Transaction tx) throws SQLException {
-        var incoming = store.first(tx.connection(), new Match(name, HANDOVER, handover.key()));
-        if (incoming == null)
-            throw new InvalidMessageException(
-                    InvalidMessageException.Reason.INVALID_DATA,
-                    "the event that caused this message has expired. Publish it again");
-        keep(format.in(tx::connection).decode(incoming, events), incoming, tx);
-    }
-
     private void keep(Message<?> message, IncomingMessage incoming, Transaction tx) throws SQLException {
+        var event = new SagaWaits.Event(message.source(), message.id(), message.type(), incoming);
         var times = new TreeMap<Match, Duration>(LOCK_ORDER);
         for (var version : versions)
             version.matchesOf(message, incoming)
                     .forEach((match, time) -> times.merge(match, time, BinaryOperator.maxBy(Duration::compareTo)));
         for (var each : times.entrySet()) {
             var match = each.getKey();
-            store.keep(tx.connection(), match, eventOf(message, incoming), each.getValue());
+            store.keep(tx.connection(), match, event, each.getValue());
             var waiters = store.waiters(tx.connection(), match, null, PAGE);
             // A saga takes a key under its own lock. So this transaction, which has the key, must lock no saga.
             if (waiters.size() < PAGE && waiters.stream().allMatch(Waiter::isOpen))
@@ -143,9 +114,5 @@ final class AwaitedEvents {
 
     private PublishOptions toOwnQueue() {
         return WaitSignal.toQueue(SagaQueues.events(name));
-    }
-
-    private static SagaWaits.Event eventOf(Message<?> message, IncomingMessage incoming) {
-        return new SagaWaits.Event(message.source(), message.id(), message.type(), incoming);
     }
 }

@@ -8,6 +8,7 @@ import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.saga.Saga;
+import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
@@ -52,6 +53,7 @@ public final class SagaEngine {
     public record Parts(
             SagaStore store,
             @Nullable SagaWaits waits,
+            Sagas views,
             MessageTypes types,
             Answers answers,
             Horizon horizon,
@@ -69,7 +71,7 @@ public final class SagaEngine {
                 new TimeOrderedIds(parts.environment()::now, parts.environment().random());
         this.contexts = new SagaContexts(
                 parts.answers(), parts.unitOfWork().interception().propagation(), parts.source());
-        this.waits = new VersionWaits.Parts(parts.waits(), parts.format(), parts.types(), contexts);
+        this.waits = new VersionWaits.Parts(parts.waits(), parts.views(), parts.format(), parts.types(), contexts);
         var working = new SagaProcess.Parts(store, parts.horizon(), parts.format(), clock, parts.source(), contexts);
         for (var saga : definitions) add(SagaDefinition.of(saga), working, parts.environment());
         var waiting = sagas.values().stream()

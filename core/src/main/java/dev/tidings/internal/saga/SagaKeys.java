@@ -28,12 +28,16 @@ final class SagaKeys {
 
     /** Returns the text under which events and waits meet, or null for no key. It may be {@linkplain #canMatch unfit}. */
     static @Nullable String ofWait(Node.WaitStep<?> step, @Nullable Object key, Map<String, String> context) {
-        Object value = key instanceof Optional<?> optional ? optional.orElse(null) : key;
+        var value = unwrapped(key);
         var text = value == null ? "" : comparable(value, "step " + step.name());
         if (text.isEmpty()) return null;
         var extension = step.options().extension();
         if (extension == null) return text;
         return ContextText.write(Map.of(extension, context.getOrDefault(extension, ""))) + " " + text;
+    }
+
+    static @Nullable Object unwrapped(@Nullable Object key) {
+        return key instanceof Optional<?> optional ? optional.orElse(null) : key;
     }
 
     /** Returns false for a key that no saga can wait for. All erased persons have the same text. */

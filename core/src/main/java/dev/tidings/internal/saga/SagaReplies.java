@@ -88,7 +88,12 @@ final class SagaReplies implements MessageHandler<Object>, KeptContext {
             advance(saga, event, tx, logging);
             if (timeout.wholeSaga()) tx.publish(timeout, address.onto(PublishOptions.none()));
         } else if (process.defers(saga, address, timeout, tx)) {
-            log.info("{} deferred, {}; earlier messages to {} {} come first", timeout.wholeSaga() ? "deadline" : "timeout", message, process.saga(), saga.id());
+            log.info(
+                    "{} deferred, {}; earlier messages to {} {} come first",
+                    timeout.wholeSaga() ? "deadline" : "timeout",
+                    message,
+                    process.saga(),
+                    saga.id());
         } else {
             advance(saga, timeout(address, message), tx, logging);
         }

@@ -47,7 +47,10 @@ final class SagaRules {
 
     private void require(Leaf<?> leaf, boolean parallel) {
         if (!names.add(leaf.name())) throw broken("has two steps named " + leaf.name() + ". Give one another name.");
-        if (leaf instanceof Node.WaitStep<?> wait && wait.isForEvent()) requireComplete(wait);
+        if (leaf instanceof Node.WaitStep<?> wait) {
+            requireTime(wait);
+            if (wait.isForEvent()) requireComplete(wait);
+        }
         if (!(leaf instanceof CommandStep<?, ?> command)) return;
         var step = command.step();
         switch (step.undoing()) {
@@ -63,6 +66,14 @@ final class SagaRules {
             }
             case COMPENSATED, READ_ONLY -> requireAnswer(command);
         }
+    }
+
+    private void requireTime(Node.WaitStep<?> step) {
+        var duration = step.options().duration();
+        var deadline = saga.deadline();
+        if (duration != null && deadline != null && irreversible.isEmpty() && duration.compareTo(deadline) > 0)
+            throw broken("has a deadline that is shorter than the wait of step " + step.name()
+                    + ". Extend the deadline, or remove it.");
     }
 
     private void requireComplete(Node.WaitStep<?> step) {

@@ -87,9 +87,8 @@ final class SagaVersions {
         all.add(fittedTo(waits.types(), starts(versions.lastEntry().getValue(), mayShare)));
         boolean awaits =
                 all().stream().anyMatch(process -> !process.saga().awaited().isEmpty());
-        var events = awaits ? new AwaitedEvents(List.copyOf(all()), waits) : null;
-        if (events != null) all.add(events.subscription());
-        for (var process : versions.values()) all.add(replies(process, events, mayShare));
+        if (awaits) all.add(new AwaitedEvents(List.copyOf(all()), waits).subscription());
+        for (var process : versions.values()) all.add(replies(process, mayShare));
         return all;
     }
 
@@ -134,6 +133,7 @@ final class SagaVersions {
             throws Exception {
         var id = ids.next();
         if (!newest.begin(id, start, message, tx)) {
+            newest.waits().requireSameScope(String.valueOf(start.key().apply(message.data())), message, tx);
             logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));
             return;
         }
@@ -141,17 +141,13 @@ final class SagaVersions {
         logging.execute(() -> log.info("{} {} began with {}", newest.saga(), id, message));
     }
 
-    private Subscription replies(SagaProcess<?> process, @Nullable AwaitedEvents events, boolean mayShare) {
+    private Subscription replies(SagaProcess<?> process, boolean mayShare) {
         Set<Class<?>> replies = new HashSet<>(Set.of(SagaTimeout.class, NothingToUndo.class));
         replies.addAll(process.replies());
         var subscription =
                 QueueSubscription.of(SagaQueues.replies(process.saga())).atLeastOnce();
-        if (events != null) {
+        if (!process.saga().awaited().isEmpty())
             replies.addAll(Set.of(WaitSignal.Look.class, WaitSignal.TimeIsUp.class));
-            subscription = subscription.keptBy(
-                    WaitSignal.Handover.class,
-                    (message, incoming, tx) -> events.takeOver((WaitSignal.Handover) message.data(), tx));
-        }
         var handler = new SagaReplies(process, store, contexts);
         for (var reply : replies) subscription = subscription.on(reply, handler);
         return mayShare ? batched(subscription, process, new ReplyBatch(store, handler::replied)) : subscription;

@@ -58,7 +58,10 @@ final class Transition<S extends Record> {
             case SagaEvent.TimedOut(var sent, var ranOutAt) -> timedOut(sent, ranOutAt);
             case SagaEvent.Arrived arrived -> waits.arrived(arrived);
             case SagaEvent.WaitRanOut(var step) -> waits.ranOut(step);
-            case SagaEvent.DeadlinePassed() -> turned("its deadline has passed");
+            case SagaEvent.DeadlinePassed() -> {
+                boolean ranOut = waits.ranOutBeforeDeadline();
+                yield turned("its deadline has passed") || ranOut;
+            }
             case SagaEvent.Woken(var waiting) -> woken(waiting);
             case SagaEvent.Cancelled(var why) -> {
                 draft.cancelled();

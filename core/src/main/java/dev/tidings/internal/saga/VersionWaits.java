@@ -8,7 +8,9 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
 import dev.tidings.internal.saga.Node.WaitStep;
 import dev.tidings.saga.Saga;
+import dev.tidings.saga.Sagas;
 import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
@@ -41,7 +43,8 @@ final class VersionWaits {
     private final Map<String, Declared> declared = new LinkedHashMap<>();
 
     /** @param kept null if the store supports no waits */
-    record Parts(@Nullable SagaWaits kept, MessageFormat format, MessageTypes types, SagaContexts contexts) {
+    record Parts(
+            @Nullable SagaWaits kept, Sagas sagas, MessageFormat format, MessageTypes types, SagaContexts contexts) {
 
         SagaWaits store() {
             if (kept == null)
@@ -83,6 +86,21 @@ final class VersionWaits {
 
     Collection<Declared> declared() {
         return declared.values();
+    }
+
+    /** Refuses a start event whose key another tenant has taken, because it is no duplicate. */
+    void requireSameScope(String key, Message<?> start, Transaction tx) throws SQLException {
+        for (var step : saga.waitSteps()) {
+            var extension = step.options().extension();
+            if (extension == null) continue;
+            var begun = parts.sagas().find(saga.name(), key);
+            var theirs = begun == null ? null : contextOf(begun.id(), step, tx).get(extension);
+            if (theirs != null && !theirs.equals(start.extensions().get(extension)))
+                throw new InvalidMessageException(
+                        InvalidMessageException.Reason.INVALID_DATA,
+                        "saga " + saga.name() + " has begun with this key for another " + extension + ". Make the "
+                                + extension + " a part of the key in startedBy(…)");
+        }
     }
 
     void carryOut(UUID id, Effect.OfWait effect, Transaction tx) throws SQLException {

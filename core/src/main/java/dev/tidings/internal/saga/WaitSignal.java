@@ -18,10 +18,6 @@ sealed interface WaitSignal extends WithoutContext {
     @ReplyType("tidings.saga-event-spread")
     record Spread(String step, String key, @Nullable UUID after) implements WaitSignal {}
 
-    /** To the queue for replies of a later version: an instance without that version has kept an event under a key. */
-    @ReplyType("tidings.saga-event-handover")
-    record Handover(String key) implements WaitSignal {}
-
     /** To the queue for events, and from there to that for replies, so that it comes after all that waits in both. */
     @ReplyType("tidings.saga-wait-timeout")
     record TimeIsUp(UUID saga, int version, String step, SagaTimeout timeout) implements WaitSignal {}

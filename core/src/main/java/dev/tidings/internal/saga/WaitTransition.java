@@ -56,10 +56,27 @@ final class WaitTransition<S extends Record> {
         for (var step : draft.saga().waitSteps()) {
             if (!(draft.step(step) instanceof Awaiting wait) || !wait.isDue(now)) continue;
             any = true;
+            if (wait.reminders() == 0 && isAfterDeadline(requireNonNull(wait.wakeAt()))) {
+                draft.put(new Awaiting(
+                        wait.name(), wait.isForEvent(), wait.since(), now.plus(Transition.REMINDER_LOST), 0));
+                continue;
+            }
             var lost = Transition.REMINDER_LOST.multipliedBy(1L << Math.min(wait.reminders(), MOST_DOUBLINGS));
             draft.put(new Awaiting(wait.name(), wait.isForEvent(), wait.since(), now.plus(lost), wait.reminders() + 1));
             draft.add(new Effect.RemindOfWait(step, new SagaTimeout(false, requireNonNull(wait.wakeAt()))));
         }
+        return any;
+    }
+
+    private boolean isAfterDeadline(Instant time) {
+        var deadline = draft.deadline();
+        return deadline != null && time.isAfter(deadline) && !draft.isPastReturn();
+    }
+
+    /** Ends the waits that ran out before the deadline. After an outage, their messages come in any order. */
+    boolean ranOutBeforeDeadline() throws Exception {
+        boolean any = false;
+        if (!draft.isPastReturn()) for (var step : draft.saga().waitSteps()) any |= ranOut(step.name());
         return any;
     }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class WaitUpkeep {
 
     private static final Logger log = LoggerFactory.getLogger(Saga.class);
-    private static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final Duration PERIOD = Duration.ofSeconds(20);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
     private static final int PAGE = 1_000;
 

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The waits of sagas, and the events that are kept for them. Calls without a connection are transactions of their own.
  * Thread-safe.
  *
- * <p>An event <em>fits</em> a wait if both have the same {@link Match}, the wait names its type, it had not expired when
- * the wait was opened, and no event with its source and id has counted for the saga.
+ * <p>An event <em>fits</em> a wait if both have the same {@link Match}, and the event had not expired when the wait was
+ * opened. The wait, or the last announcement of its step and version, must name its type. No event with its source and id
+ * has counted for the saga, and the first entry of the saga's log does not name it.
  *
  * <p>If one transaction opens a wait while another keeps an event, the later one waits and sees the other: {@link #open}
  * returns true, or {@link #waiters} after {@link #keep} returns the wait. Two that open waits do not wait for each other.
@@ -48,10 +49,6 @@ public interface SagaWaits {
     /** Keeps an event, which expires after a time. For each match, positions rise in the order of the commits. */
     void keep(Connection transaction, Match match, Event event, Duration time) throws SQLException;
 
-    /** Returns the first message that is kept under a match, or null. */
-    @Nullable
-    IncomingMessage first(Connection transaction, Match match) throws SQLException;
-
     /**
      * Returns the open and the closed waits with a match, in the order of their sagas' ids.
      *
@@ -63,10 +60,10 @@ public interface SagaWaits {
     void announce(List<Declared> steps) throws SQLException;
 
     /**
-     * Returns the higher versions of a saga that wait for a type. They were announced in the last ten minutes, or have
-     * sagas that have not ended.
+     * Returns the highest version of a saga that waits for events and is in use, or 0. A version is in use if it was
+     * announced in the last minute, or has sagas that have not ended.
      */
-    List<Integer> laterVersions(Connection transaction, String saga, int version, String type) throws SQLException;
+    int newestVersion(String saga) throws SQLException;
 
     /**
      * Deletes expired events. An event stays while a wait that was opened in time for it has not been closed since.

@@ -65,6 +65,6 @@ public record StepWait(
 
     /** Returns the steps of a log entry, with an explanation if the entry is about a late event. */
     public static String explainLate(String steps) {
-        return steps.endsWith(LATE) ? steps + ", so this event changed nothing" : steps;
+        return steps.endsWith(LATE) ? steps + ", so this step ignored the event" : steps;
     }
 }

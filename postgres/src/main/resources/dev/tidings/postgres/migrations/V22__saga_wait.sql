@@ -32,7 +32,6 @@ create index saga_wait_until on saga_wait (until) where is_open and until is not
 -- The events that sagas may wait for, as they were received. One row for each step and key that an event has.
 create table saga_event (
     name        text        not null,
-    -- Empty for an event that an instance hands over to a later version of the saga.
     step        text        not null,
     key         text        not null,
     -- For each key, rises in the order of the commits.
@@ -56,7 +55,7 @@ create table saga_event (
 -- Finds expired events.
 create index saga_event_expired on saga_event (delete_at);
 
--- The waiting steps of each version of a saga. Running instances renew seen_at every minute.
+-- The waiting steps of each version of a saga. Running instances renew seen_at every 20 seconds.
 create table saga_wait_step (
     name    text        not null,
     version int         not null,
@@ -67,20 +66,28 @@ create table saga_wait_step (
     primary key (name, version, step)
 );
 
--- Returns the first event above a position that fits a wait. An event counts for only one step of a saga.
+-- Returns the first event above a position that fits a wait. An event counts for only one step of a saga, and the
+-- start event for none. A deployment may have added types since the wait began.
 create function saga_event_next(of_saga uuid, of_step text, after_position bigint) returns setof saga_event
     language plpgsql stable set search_path from current
     set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
     set jit = off set plan_cache_mode = force_generic_plan as $$
 declare
     w saga_wait;
+    began record;
     used constant bytea[] := array(select o.counted from saga_wait o where o.saga = of_saga and o.counted is not null);
 begin
     select * into w from saga_wait o where o.saga = of_saga and o.step = of_step;
+    select t.cause, t.cause_id into began from saga_transition t
+     where t.saga = of_saga and t.revision <= 1 and t.from_status is null;
+    w.types := w.types || (select d.types from saga_wait_step d
+                            where d.name = w.name and d.version = (select s.version from saga s where s.id = of_saga)
+                              and d.step = w.step);
     return query
     select * from saga_event e
      where e.key = w.key and e.name = w.name and e.step = w.step and e.position > after_position
        and e.expires_at >= w.since and e.type = any(w.types) and e.identity <> all(used)
+       and (e.type, e.message_id) is distinct from (began.cause, began.cause_id)
      order by e.position limit 1;
 end $$;
 
@@ -110,16 +117,6 @@ begin
                             routing_key, properties, body)
     values (of_name, of_step, of_key, sha256(convert_to(of_source || ' ' || of_id, 'UTF8')), of_id, of_type, expires,
             expires, of_queue, of_exchange, of_routing_key, of_properties, of_body);
-end $$;
-
--- Returns the first event that is kept for a step and a key.
-create function saga_event_first(of_name text, of_step text, of_key text) returns setof saga_event
-    language plpgsql stable set search_path from current
-    set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
-    set jit = off set plan_cache_mode = force_generic_plan as $$
-begin
-    return query
-    select * from saga_event e where e.key = of_key and e.name = of_name and e.step = of_step order by e.position limit 1;
 end $$;
 
 -- Returns a page of the waits with a key. The comparison of rows keeps the planner from using the primary key.
@@ -181,20 +178,20 @@ begin
      where o.saga = of_saga and o.step = of_step;
 end $$;
 
--- Returns the higher versions of a saga that wait for a type, and are in use.
-create function saga_later_versions(of_name text, of_version int, of_type text) returns setof int
+-- Returns the highest version of a saga that waits for events and is in use, or 0.
+create function saga_wait_version(of_name text) returns int
     language plpgsql stable set search_path from current
     set enable_seqscan = off set enable_bitmapscan = off set enable_mergejoin = off set enable_hashjoin = off
     set jit = off set plan_cache_mode = force_generic_plan as $$
 begin
-    return query
-    select distinct d.version from saga_wait_step d
-     where d.name = of_name and d.version > of_version and of_type = any(d.types)
-       and (d.seen_at > now() - interval '10 minutes'
-            or (select true from saga s
-                 where s.name = d.name and s.version = d.version and s.status in ('RUNNING', 'COMPENSATING', 'STUCK')
-                 limit 1))
-     order by 1;
+    return coalesce((
+        select d.version from saga_wait_step d
+         where d.name = of_name and d.types <> '{}'
+           and (d.seen_at > now() - interval '1 minute'
+                or (select true from saga s
+                     where s.name = d.name and s.version = d.version and s.status in ('RUNNING', 'COMPENSATING', 'STUCK')
+                     limit 1))
+         order by d.version desc limit 1), 0);
 end $$;
 
 -- Deletes expired events, and returns the number of rows that it has looked at. An event that a wait has not seen stays
@@ -369,8 +366,8 @@ $$;
 -- instances of earlier releases. So each role gets the rights on the new tables that it has on saga.
 do $$
 declare
-    new_functions constant text := 'saga_event_next, saga_wait_open, saga_event_keep, saga_event_first, saga_waiters, '
-                                   'saga_wait_close, saga_later_versions, saga_event_forget';
+    new_functions constant text := 'saga_event_next, saga_wait_open, saga_event_keep, saga_waiters, '
+                                   'saga_wait_close, saga_wait_version, saga_event_forget';
     statement text;
 begin
     for statement in

@@ -4,7 +4,6 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.SagaWaits;
 import java.net.URI;
 import java.sql.Connection;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class MemorySagaWaits implements SagaWaits {
 
     private static final int MOST_LATE = 10;
-    private static final Duration ANNOUNCEMENT_LASTS = Duration.ofMinutes(10);
+    private static final Duration ANNOUNCEMENT_LASTS = Duration.ofMinutes(1);
 
     private final MemoryDatabase database;
     private final MemorySagas sagas;
@@ -109,8 +108,23 @@ final class MemorySagaWaits implements SagaWaits {
     private Stream<EventRow> fitting(MemoryTransaction transaction, WaitRow wait, long after) {
         return kept(transaction, wait.match())
                 .filter(row -> row.position() > after && wait.isInTimeFor(row))
-                .filter(row -> wait.types().contains(row.event().type()))
+                .filter(row -> hasType(wait, row) && !hasBegun(wait.saga(), row.event()))
                 .filter(row -> !hasCounted(transaction, wait.saga(), row.identity()));
+    }
+
+    private boolean hasType(WaitRow wait, EventRow row) {
+        var type = row.event().type();
+        if (wait.types().contains(type)) return true;
+        var announced = announcements.get(new StepId(
+                row.match().saga(), waiter(wait).version(), row.match().step()));
+        return announced != null && announced.step().types().contains(type);
+    }
+
+    private boolean hasBegun(UUID saga, Event event) {
+        return sagas.log(saga).stream()
+                .anyMatch(entry -> entry.from() == null
+                        && entry.cause().equals(event.type())
+                        && event.id().equals(entry.causeId()));
     }
 
     private boolean hasCounted(MemoryTransaction transaction, UUID saga, Identity event) {
@@ -165,16 +179,6 @@ final class MemorySagaWaits implements SagaWaits {
         });
     }
 
-    @Override
-    public @Nullable IncomingMessage first(Connection connection, Match match) throws SQLException {
-        return MemoryConnection.write(
-                        database,
-                        connection,
-                        transaction -> kept(transaction, match).findFirst())
-                .map(row -> row.event().message())
-                .orElse(null);
-    }
-
     /** Compares ids as texts, because {@link UUID#compareTo} is signed and PostgreSQL's order is not. */
     @Override
     public List<Waiter> waiters(Connection connection, Match match, @Nullable UUID after, int limit)
@@ -210,21 +214,19 @@ final class MemorySagaWaits implements SagaWaits {
     }
 
     @Override
-    public List<Integer> laterVersions(Connection connection, String saga, int version, String type)
-            throws SQLException {
-        return MemoryConnection.write(
-                database,
-                connection,
-                transaction -> announcements.values().stream()
-                        .filter(this::isInUse)
-                        .map(Announcement::step)
-                        .filter(step -> step.saga().equals(saga)
-                                && step.version() > version
-                                && step.types().contains(type))
-                        .map(Declared::version)
-                        .distinct()
-                        .sorted()
-                        .toList());
+    public int newestVersion(String saga) {
+        database.lock();
+        try {
+            return announcements.values().stream()
+                    .filter(this::isInUse)
+                    .map(Announcement::step)
+                    .filter(step -> step.saga().equals(saga) && !step.types().isEmpty())
+                    .mapToInt(Declared::version)
+                    .max()
+                    .orElse(0);
+        } finally {
+            database.unlock();
+        }
     }
 
     private boolean isInUse(Announcement announcement) {

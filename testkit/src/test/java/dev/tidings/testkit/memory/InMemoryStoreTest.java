@@ -70,21 +70,21 @@ class InMemoryStoreTest implements StoreContract {
     }
 
     @Test
-    void a_silent_version_stays_in_use_for_ten_minutes_or_while_it_has_sagas() throws Exception {
+    void a_silent_version_stays_in_use_for_a_minute_or_while_it_has_sagas() throws Exception {
         var now = new AtomicReference<>(Instant.EPOCH);
         var timed = InMemoryStore.create(now::get);
         var waits = timed.sagaWaits();
         for (int version : List.of(2, 3))
             waits.announce(List.of(new Declared("order", version, "review", List.of("approved"))));
         var saga = new KeptSaga(
-                UUID.randomUUID(), "order", 3, "key", SagaStatus.RUNNING, "{}", KeptProgress.NONE, null, "c", 0);
+                UUID.randomUUID(), "order", 2, "key", SagaStatus.RUNNING, "{}", KeptProgress.NONE, null, "c", 0);
         try (var connection = timed.dataSource().getConnection()) {
             timed.sagaStore().begin(connection, saga, null);
 
-            now.set(Instant.ofEpochSecond(599));
-            assertThat(waits.laterVersions(connection, "order", 1, "approved")).containsExactly(2, 3);
-            now.set(Instant.ofEpochSecond(600));
-            assertThat(waits.laterVersions(connection, "order", 1, "approved")).containsExactly(3);
+            now.set(Instant.ofEpochSecond(59));
+            assertThat(waits.newestVersion("order")).isEqualTo(3);
+            now.set(Instant.ofEpochSecond(60));
+            assertThat(waits.newestVersion("order")).isEqualTo(2);
         }
     }
 

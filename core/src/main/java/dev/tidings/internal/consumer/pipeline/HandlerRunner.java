@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.MessageInterceptor.Preparation;
+import dev.tidings.UnavailableException;
 import dev.tidings.internal.consumer.intake.Admission;
 import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
@@ -20,6 +21,8 @@ import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
 import dev.tidings.spi.store.Failure;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the handler of a message in a transaction, unless the message took effect before. Thread-safe. */
 public final class HandlerRunner {
@@ -33,14 +36,21 @@ public final class HandlerRunner {
     private final IdempotentReceiver receiver;
     private final Handlers handlers;
     private final HandlerCalls calls;
+    private final Supplier<@Nullable String> whyStandBack;
 
     public HandlerRunner(
-            String queue, IdempotentReceiver receiver, Handlers handlers, HandlerCalls calls, MessageTracing tracing) {
+            String queue,
+            IdempotentReceiver receiver,
+            Handlers handlers,
+            HandlerCalls calls,
+            MessageTracing tracing,
+            Supplier<@Nullable String> whyStandBack) {
         this.queue = queue;
         this.tracing = tracing;
         this.receiver = receiver;
         this.handlers = handlers;
         this.calls = calls;
+        this.whyStandBack = whyStandBack;
     }
 
     /** @throws Exception if the message cannot be read, its handler fails, or broker or database do not answer */
@@ -74,6 +84,8 @@ public final class HandlerRunner {
 
     private Admission admit(Attempt attempt, Message<?> message) throws Exception {
         try {
+            var why = attempt.message().claim() == null ? whyStandBack.get() : null;
+            if (why != null) throw new UnavailableException(why); // the delivery waits for the pause
             return receiver.admit(attempt.message(), message);
         } catch (Exception e) {
             throw NotBegunException.of(e);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A handler of Tidings whose messages may share a transaction without the inbox, because its own tables detect
- * duplicates. It runs no code of the application that has an effect.
+ * duplicates. On an ordered queue, {@link #mustFollow} replaces the order of subjects. It runs no code
+ * of the application that has an effect.
  */
 public interface JointHandler {
 
@@ -35,6 +36,16 @@ public interface JointHandler {
      * message must get no handler from {@link #prepare}.
      */
     default @Nullable Predicate<Message<?>> mustFollow(Message<?> message) {
+        return null;
+    }
+
+    /**
+     * Returns why this instance must leave the queue to others, or null. The consumer asks before each delivery that it
+     * handles alone, and pauses while there is a reason.
+     *
+     * @throws dev.tidings.UnavailableException if the database does not answer
+     */
+    default @Nullable String whyStandBack() {
         return null;
     }
 }

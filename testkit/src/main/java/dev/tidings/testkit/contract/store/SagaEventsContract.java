@@ -9,6 +9,7 @@ import static dev.tidings.testkit.contract.store.WaitSteps.MATCH;
 import static dev.tidings.testkit.contract.store.WaitSteps.REVIEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaWaits.Declared;
 import dev.tidings.spi.store.SagaWaits.Match;
 import java.util.List;
@@ -45,7 +46,6 @@ interface SagaEventsContract {
             assertThat(waits.keep(other, WaitSteps.event("one"), LONG)).isEmpty();
 
         assertThat(waits.fittingIds(saga)).isEmpty();
-        assertThat(waits.firstId()).isNull();
     }
 
     @Test
@@ -111,11 +111,14 @@ interface SagaEventsContract {
     }
 
     @Test
-    default void the_first_event_of_a_match_is_found_without_a_wait() throws Exception {
+    default void the_start_event_of_a_saga_does_not_fit() throws Exception {
         var waits = new WaitSteps(fixture());
+        var start = new SagaStore.Entry(APPROVED, "one", null, "");
+        var saga = StoreSteps.transact(fixture(), connection -> waits.saga(connection, start));
+        waits.open(saga, REVIEW, "key");
         waits.keep("one", "two");
 
-        assertThat(waits.firstId()).isEqualTo("one");
+        assertThat(waits.fittingIds(saga)).containsExactly("two");
     }
 
     @Test
@@ -125,9 +128,9 @@ interface SagaEventsContract {
         waits.keep("fresh");
 
         assertThat(waits.port().forget(2)).isTrue();
-        assertThat(waits.firstId()).isIn("one", "two", "three");
-        assertThat(waits.port().forget(2)).isFalse();
-        assertThat(waits.firstId()).isEqualTo("fresh");
+        assertThat(waits.port().forget(1)).isTrue();
+        assertThat(waits.port().forget(1)).isFalse();
+        assertThat(waits.fittingIds(waits.waiting())).containsExactly("fresh");
     }
 
     @Test
@@ -163,34 +166,33 @@ interface SagaEventsContract {
         waits.countFirst(saga);
         waits.waiting();
 
-        waits.port().forget(10);
-
-        assertThat(waits.firstId()).isNull();
+        assertThat(waits.port().forget(1)).isTrue();
+        assertThat(waits.port().forget(1)).isFalse();
     }
 
     @Test
-    default void later_versions_that_wait_for_a_type_are_listed_once() throws Exception {
-        var waits = new WaitSteps(fixture());
-        waits.port()
-                .announce(List.of(
-                        REVIEW,
-                        new Declared("order", 2, "review", List.of("contract.other", APPROVED)),
-                        new Declared("order", 2, "again", List.of(APPROVED)),
-                        new Declared("order", 3, "review", List.of("contract.other")),
-                        new Declared("order", 3, "rest", List.of()),
-                        new Declared("order", 4, "review", List.of(APPROVED)),
-                        new Declared("bill", 5, "review", List.of(APPROVED))));
+    default void the_newest_version_is_the_highest_that_waits_for_events() throws Exception {
+        var port = new WaitSteps(fixture()).port();
+        port.announce(List.of(
+                REVIEW,
+                new Declared("order", 2, "review", List.of(APPROVED)),
+                new Declared("order", 3, "rest", List.of()),
+                new Declared("bill", 5, "review", List.of(APPROVED))));
 
-        assertThat(waits.versionsAfter(1)).containsExactlyInAnyOrder(2, 4);
-        assertThat(waits.versionsAfter(4)).isEmpty();
+        assertThat(port.newestVersion("order")).isEqualTo(2);
+        assertThat(port.newestVersion("unknown")).isZero();
     }
 
     @Test
     default void a_step_has_the_types_of_its_last_announcement() throws Exception {
         var waits = new WaitSteps(fixture());
-        waits.port().announce(List.of(new Declared("order", 2, "review", List.of(APPROVED))));
-        waits.port().announce(List.of(new Declared("order", 2, "review", List.of("contract.other"))));
+        var saga = waits.waiting();
+        waits.keep(MATCH, WaitSteps.event("/contract", "one", "contract.other"), LONG);
+        waits.port().announce(List.of(REVIEW, new Declared("order", 2, "review", List.of("contract.other"))));
+        assertThat(waits.fittingIds(saga)).isEmpty();
 
-        assertThat(waits.versionsAfter(1)).isEmpty();
+        waits.port().announce(List.of(new Declared("order", 1, "review", List.of(APPROVED, "contract.other"))));
+
+        assertThat(waits.fittingIds(saga)).containsExactly("one");
     }
 }

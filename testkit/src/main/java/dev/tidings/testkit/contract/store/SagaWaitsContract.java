@@ -113,7 +113,7 @@ interface SagaWaitsContract {
         }
 
         assertThat(waits.waiters()).containsExactly(new Waiter(saga, 1, "correlation", true));
-        assertThat(waits.firstId()).isNull();
+        assertThat(waits.fittingIds(saga)).isEmpty();
         assertThat(waits.log(saga)).isEmpty();
     }
 

@@ -10,6 +10,7 @@ import dev.tidings.saga.Sagas.SagaTransition;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.KeptProgress;
 import dev.tidings.spi.store.KeptSaga;
+import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.SagaWaits.Declared;
 import dev.tidings.spi.store.SagaWaits.Event;
@@ -62,10 +63,14 @@ final class WaitSteps {
     }
 
     UUID saga(Connection transaction) throws SQLException {
+        return saga(transaction, null);
+    }
+
+    UUID saga(Connection transaction, SagaStore.@Nullable Entry start) throws SQLException {
         var id = SagaIds.next();
         var saga = new KeptSaga(
                 id, "order", 1, id.toString(), SagaStatus.RUNNING, "{}", KeptProgress.NONE, null, "correlation", 0);
-        fixture.store().sagaStore().begin(transaction, saga, null);
+        fixture.store().sagaStore().begin(transaction, saga, start);
         return id;
     }
 
@@ -119,15 +124,6 @@ final class WaitSteps {
                 .toList();
     }
 
-    @Nullable
-    String firstId() throws SQLException {
-        try (var connection = StoreSteps.begin(fixture)) {
-            var first = port.first(connection, MATCH);
-            connection.rollback();
-            return first == null ? null : new String(first.body(), UTF_8);
-        }
-    }
-
     void countFirst(UUID saga) throws Exception {
         close(saga, fitting(saga, REVIEW.step()).getFirst().position());
     }
@@ -152,9 +148,5 @@ final class WaitSteps {
                         fixture,
                         connection -> requireNonNull(fixture.store().sagaStore().lock(connection, saga)))
                 .saga();
-    }
-
-    List<Integer> versionsAfter(int version) throws Exception {
-        return transact(fixture, connection -> port.laterVersions(connection, "order", version, APPROVED));
     }
 }
