@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -38,6 +39,7 @@ final class AmqpBroker implements Broker {
     private static final Duration OPEN_CONFIRMS = Duration.ofSeconds(3);
 
     private final Conditions conditions = new Conditions();
+    private final Semaphore turnToDeclare = new Semaphore(1, true);
     private final ExistingParts existing;
     private final @Nullable Integer priority;
     private final ConnectionSupervisor publishing;
@@ -56,7 +58,7 @@ final class AmqpBroker implements Broker {
         this.existing = existing;
         this.priority = priority;
         this.publishingSide = new PublishingSide(
-                new DeclaredTopology(topology, existing, conditions),
+                new DeclaredTopology(topology, existing, conditions, turnToDeclare),
                 limits,
                 this::publishingStatus,
                 this::publishingEnded,
@@ -190,7 +192,7 @@ final class AmqpBroker implements Broker {
                 Thread.ofPlatform().daemon().name("tidings-acks").factory());
 
         ConsumingSide(TopologyMode mode) {
-            this.topology = new DeclaredTopology(mode, existing, conditions);
+            this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare);
         }
 
         @Override

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,10 @@ final class DeclaredTopology {
     /** A refusal lasts until a person acts, and each attempt is an error in the broker's log. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
+    /** An alarm can block the other connection in the middle of a declaration. */
+    private static final Duration TURN_COMES_WITHIN = Duration.ofSeconds(2);
+
+    private final Semaphore turn;
     private final TopologyMode mode;
     private final ExistingParts existing;
     private final Conditions conditions;
@@ -40,10 +46,12 @@ final class DeclaredTopology {
     private final Map<TopologyPart, Place> places = new LinkedHashMap<>(); // guarded by this
 
     DeclaredTopology(TopologyMode mode, Conditions conditions) {
-        this(mode, ExistingParts.NONE, conditions);
+        this(mode, ExistingParts.NONE, conditions, new Semaphore(1));
     }
 
-    DeclaredTopology(TopologyMode mode, ExistingParts existing, Conditions conditions) {
+    /** @param turn one permit, which the connections of a client share */
+    DeclaredTopology(TopologyMode mode, ExistingParts existing, Conditions conditions, Semaphore turn) {
+        this.turn = turn;
         this.mode = mode;
         this.existing = existing;
         this.conditions = conditions;
@@ -104,7 +112,28 @@ final class DeclaredTopology {
 
     /** @throws IOException if the connection fails, but not if the broker refuses a part */
     void declareOn(Connection connection) throws IOException, TimeoutException {
-        for (var part : missing()) declareOn(connection, part);
+        boolean hasTurn = true;
+        for (var part : missing()) {
+            hasTurn = hasTurn && awaitTurn();
+            try {
+                declareOn(connection, part);
+            } finally {
+                if (hasTurn) turn.release();
+            }
+        }
+    }
+
+    /**
+     * Of two declarations of a new quorum queue, RabbitMQ answers the second before the queue runs. It would then
+     * refuse a message, and close the connection of a consumer.
+     */
+    private boolean awaitTurn() {
+        try {
+            return turn.tryAcquire(TURN_COMES_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private void declareOn(Connection connection, TopologyPart part) throws IOException, TimeoutException {

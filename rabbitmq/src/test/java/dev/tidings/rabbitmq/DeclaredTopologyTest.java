@@ -12,6 +12,9 @@ import dev.tidings.spi.Topology;
 import dev.tidings.testkit.contract.broker.Names;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,6 +43,42 @@ class DeclaredTopologyTest {
         assertThat(second).isCompleted();
         assertThat(pass()).isZero();
         assertThat(topology.untilRetry(System.nanoTime())).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    @Tag("faults")
+    void a_declaration_ends_only_when_the_queue_that_the_other_side_creates_takes_messages() throws Exception {
+        var turn = new Semaphore(1);
+        var own = new DeclaredTopology(TopologyMode.DECLARE, ExistingParts.NONE, conditions, turn);
+        var other = new DeclaredTopology(TopologyMode.DECLARE, ExistingParts.NONE, conditions, turn);
+        var publisher = rabbit.operator();
+        publisher.confirmSelect();
+
+        for (int i = 0; i < 50; i++) {
+            var queue = names.queue() + i;
+            for (var side : List.of(own, other))
+                assertThat(side.add(Topology.empty().queue(queue))).isNotDone();
+            var creation = new FutureTask<>(() -> {
+                other.declareOn(publisher.getConnection());
+                return queue;
+            });
+            Thread.ofPlatform().start(creation);
+            if (i % 2 == 0) publisher.basicQos(1); // one round trip later
+
+            own.declareOn(publisher.getConnection());
+            publisher.basicPublish("", queue, true, null, new byte[0]);
+
+            assertThat(publisher.waitForConfirms()).as(creation.get()).isTrue();
+        }
+    }
+
+    @Test
+    void a_side_declares_although_the_other_is_blocked_in_its_turn() throws Exception {
+        topology = new DeclaredTopology(TopologyMode.DECLARE, ExistingParts.NONE, conditions, new Semaphore(0));
+
+        declare(names.topology());
+
+        assertThat(rabbit.channels()).hasSize(3);
     }
 
     @Test
