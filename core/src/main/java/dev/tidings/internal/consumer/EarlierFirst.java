@@ -19,23 +19,31 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each thread handles its deliveries in the order of their arrival. So the earliest one never waits. Thread-safe.
  */
-final class EarlierFirst {
+final class EarlierFirst implements DeliveryOrder {
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
     private final JointHandler handler;
+    private final boolean decodesAtOnce;
+    private final Consumer<InboundMessage> workers;
     private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition someEnded = lock.newCondition();
     private final Set<InboundMessage> unfinished = new LinkedHashSet<>(); // guarded by lock
 
-    EarlierFirst(JointHandler handler, Environment environment) {
+    /** @param decodesAtOnce whether most messages follow others, and would wait for each undecoded one */
+    EarlierFirst(
+            JointHandler handler, boolean decodesAtOnce, Consumer<InboundMessage> workers, Environment environment) {
+        this.decodesAtOnce = decodesAtOnce;
+        this.workers = workers;
         this.handler = handler;
         this.environment = environment;
     }
 
     /** Passes a delivery on under the lock, so that the workers see the same order. */
-    void submit(InboundMessage delivery, Consumer<InboundMessage> workers) {
+    @Override
+    public void submit(InboundMessage delivery) {
+        if (decodesAtOnce) delivery.content();
         lock.lock();
         try {
             unfinished.add(delivery);
@@ -45,8 +53,14 @@ final class EarlierFirst {
         }
     }
 
-    /** Reports that a delivery took effect, is stored, or has gone back to the broker. */
-    void ended(InboundMessage delivery) {
+    /** Later deliveries wait on threads, which must end too. */
+    @Override
+    public void left(InboundMessage delivery) {
+        ended(delivery);
+    }
+
+    @Override
+    public void ended(InboundMessage delivery) {
         lock.lock();
         try {
             if (unfinished.remove(delivery)) someEnded.signalAll();
@@ -56,7 +70,8 @@ final class EarlierFirst {
     }
 
     /** Waits until the message may be handled. An interrupt does not end the wait; a shutdown ends the earlier ones. */
-    void awaitTurn(InboundMessage inbound) {
+    @Override
+    public void awaitTurn(InboundMessage inbound) {
         var earlier = inbound.claim() == null ? mustFollow(inbound) : null;
         if (earlier == null) return;
         lock.lock();

@@ -75,28 +75,30 @@ final class MessageProcessor {
         while (run.goesOn()) {}
     }
 
+    /** The place of a message between its attempts. */
+    private enum Place {
+        /** Only this instance keeps its place in the order, so it waits here while the gates are shut. */
+        HERE,
+        /** The store keeps it and its place in the order, so it waits there while the gates are shut. */
+        STORE,
+        /**
+         * An attempt has just stored it, and continues. That waits for no pause, rate or stop, because the next instance
+         * would handle later messages of the subject first. Then the message is {@link #HERE}.
+         */
+        PAST_THE_GATES
+    }
+
     /** The attempts at one message. Used by one thread. */
     private final class Run {
 
-        /**
-         * Whether the message waits in the store while the gates are shut. A message that is stored during its run
-         * does so only if the store keeps its place in the order of its subject.
-         */
-        private boolean isFromStore;
-
-        /**
-         * Whether the attempt that stored the message continues. It waits for no pause, rate or stop, because the next
-         * instance would handle later messages of the subject first.
-         */
-        private boolean continues;
-
+        private Place place;
         private InboundMessage message;
         private int attempt;
         private int waits;
         private int errors;
 
         private Run(InboundMessage message) {
-            this.isFromStore = message.claim() != null;
+            this.place = message.claim() == null ? Place.HERE : Place.STORE;
             this.message = message;
             this.attempt = message.attempt();
         }
@@ -106,13 +108,19 @@ final class MessageProcessor {
             try {
                 if (!message.open()) return false;
                 if (message.isRecalled()) return goesOnAfterRecall();
-                boolean hasPassed = continues && !gates.stopping().timeIsUp();
-                continues = false;
-                var outcome = hasPassed ? runOn(message, attempt) : run(message, attempt, isFromStore);
+                var outcome = nextAttempt();
                 return outcome == null ? mayWaitHere() : goesOnAfter(outcome);
             } catch (RuntimeException | Error e) {
                 return goesOnAfterError(e);
             }
+        }
+
+        private @Nullable AttemptOutcome nextAttempt() {
+            if (place == Place.PAST_THE_GATES) {
+                place = Place.HERE;
+                if (!gates.stopping().timeIsUp()) return runOn(message, attempt);
+            }
+            return run(message, attempt, place);
         }
 
         /** Moves the delivery to the store. If the store cannot keep its order, it returns with its consumption. */
@@ -144,12 +152,11 @@ final class MessageProcessor {
                     yield false;
                 }
                 case AttemptOutcome.Stored(var claim) -> {
-                    continues = postponement == null;
-                    if (continues) message.adopted();
+                    if (postponement == null) message.adopted();
                     message.done();
                     message = requireNonNull(returns).adopt(claim);
                     attempt = message.attempt();
-                    isFromStore = postponement != null;
+                    place = postponement == null ? Place.PAST_THE_GATES : Place.STORE;
                     yield true;
                 }
                 case AttemptOutcome.Wait(var delay, var cause) -> {
@@ -190,22 +197,19 @@ final class MessageProcessor {
 
         /** Returns false after giving the message back: the consumer stops, or the message can wait in the store. */
         private boolean mayWaitHere() {
-            boolean waitsInStore = isFromStore && gates.areShut();
+            boolean waitsInStore = place == Place.STORE && gates.areShut();
             if (!waitsInStore && !gates.stopping().begun()) return true;
             message.giveBack();
             return false;
         }
     }
 
-    /**
-     * @param canGoBack whether the message can wait in the store while the gates are shut
-     * @return null if no attempt began
-     */
-    private @Nullable AttemptOutcome run(InboundMessage message, int number, boolean canGoBack) {
+    /** @return null if no attempt began */
+    private @Nullable AttemptOutcome run(InboundMessage message, int number, Place place) {
         if (!gates.pause().pass() || !gates.rate().pass(1)) return null;
         var poison = classifier.poison(message);
         if (poison != null) return new AttemptOutcome.Failed(poison);
-        try (var permit = enterBreaker(message, canGoBack)) {
+        try (var permit = enterBreaker(message, place)) {
             return permit == null || !mayBegin(message) ? null : runAndReport(new Attempt(message, number, permit));
         }
     }
@@ -233,11 +237,11 @@ final class MessageProcessor {
     }
 
     /** Waits for a permit. Returns null if the message can no longer be handled here. */
-    private BreakerGate.@Nullable Permit enterBreaker(InboundMessage message, boolean canGoBack) {
+    private BreakerGate.@Nullable Permit enterBreaker(InboundMessage message, Place place) {
         while (mayBegin(message)) {
             var permit = gates.breaker().enter();
             if (permit != null) return permit;
-            if (canGoBack && gates.areShut()) return null;
+            if (place == Place.STORE && gates.areShut()) return null;
         }
         return null;
     }

@@ -4,7 +4,6 @@ import dev.tidings.Subscription;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.background.FaultLog;
 import dev.tidings.internal.consumer.concurrency.Gates;
-import dev.tidings.internal.consumer.concurrency.SubjectOrder;
 import dev.tidings.internal.consumer.concurrency.Workers;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.MessageReader;
@@ -34,8 +33,7 @@ final class QueueConsumer {
 
     private final QueueSubscription subscription;
     private final Parts parts;
-    private final @Nullable SubjectOrder<InboundMessage> order;
-    private final @Nullable EarlierFirst turns;
+    private final DeliveryOrder order;
     private final Workers<InboundMessage> workers;
     private final Fetching fetching;
     private final LastEmpty lastEmpty = new LastEmpty();
@@ -70,19 +68,8 @@ final class QueueConsumer {
                 message -> message.claim() != null,
                 batches == null ? this::handleInTurn : first -> handleWithOthers(first, batches),
                 environment);
-        var joint = subscription.jointHandler();
-        this.order = subscription.isOrdered() && joint == null
-                ? new SubjectOrder<>(QueueConsumer::subjectOf, InboundMessage::open, workers::submit)
-                : null;
-
-        this.turns = joint == null ? null : new EarlierFirst(joint, environment);
+        this.order = DeliveryOrder.of(subscription, workers::submit, environment);
         this.fetching = new Fetching(subscription, broker, parts, this::receive, environment);
-    }
-
-    /** Decodes the message before a worker takes it, because its subject decides its place in the order. */
-    private static @Nullable String subjectOf(InboundMessage inbound) {
-        var message = inbound.content().message();
-        return message == null ? null : message.subject();
     }
 
     /** Returns the first deliveries that wait for a thread. */
@@ -201,7 +188,7 @@ final class QueueConsumer {
         for (var message : workers.drainWaiting()) {
             var claim = message.claim();
             if (claim == null) {
-                passTurn(message);
+                order.left(message);
                 message.giveBack();
             } else {
                 message.done();
@@ -226,29 +213,30 @@ final class QueueConsumer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        fetching.giveBackInOrder();
+        fetching.handlersEnded();
     }
 
     private void receive(InboundMessage message) {
         if (!message.redelivered()) message.publishedAfter(lastEmpty.time());
-        if (turns != null && subscription.isOrdered()) message.content(); // or all later ones would wait for it
         if (isStopping()) message.giveBack();
-        else if (order != null) order.submit(message);
-        else if (turns != null) turns.submit(message, workers::submit);
-        else workers.submit(message);
+        else order.submit(message);
     }
 
+    /** During a stop, the message may have gone back to the broker, so nothing may follow it. */
     private void passTurn(InboundMessage message) {
-        if (turns != null) turns.ended(message);
+        if (isStopping()) order.left(message);
+        else order.ended(message);
     }
 
     private void handleInTurn(InboundMessage message) {
         try {
-            if (turns != null && !isStopping()) turns.awaitTurn(message);
+            if (!isStopping()) order.awaitTurn(message);
             handle(message);
-        } finally {
-            passTurn(message);
+        } catch (RuntimeException | Error e) {
+            order.left(message);
+            throw e;
         }
+        passTurn(message);
     }
 
     private void handle(InboundMessage message) {
@@ -258,13 +246,9 @@ final class QueueConsumer {
         }
         try {
             parts.processor().process(message);
-        } catch (RuntimeException | Error e) {
-            if (order != null) order.left(message);
-            throw e;
         } finally {
             message.ended();
         }
-        if (order != null && !isStopping()) order.ended(message);
     }
 
     /**
@@ -277,7 +261,7 @@ final class QueueConsumer {
         try {
             handleWithOthers(messages, batches);
         } finally {
-            messages.forEach(this::passTurn); // also after an internal error
+            messages.forEach(order::left); // after an internal error, some have not ended
         }
     }
 
@@ -289,11 +273,7 @@ final class QueueConsumer {
         if (messages.size() > 1 && gates.rate().pass(messages.size()) && mayBegin())
             for (var handled : gates.isolation().amongOthers(() -> batches.run(messages, this::mayBegin)))
                 if (isSettled(handled)) left.remove(handled);
-        for (var message : messages) {
-            if (left.contains(message)) continue;
-            passTurn(message);
-            if (order != null && !isStopping()) order.ended(message);
-        }
+        for (var message : messages) if (!left.contains(message)) passTurn(message);
         handleEach(left);
     }
 

@@ -11,23 +11,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class HeldDeliveries {
 
     private final MessageReader reader;
-    private final boolean ordered;
+    private final WayBack wayBack;
     private final Runnable emptied;
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicInteger adopted = new AtomicInteger();
     private final Set<InboundMessage.FromBroker> redelivered = new LinkedHashSet<>(); // guarded by this
-    private final List<Delivery> leaving = new ArrayList<>(); // guarded by this
-    private boolean isCancelled; // guarded by this
     private volatile boolean recalled;
     private volatile boolean stalled;
 
-    /**
-     * @param ordered whether the queue takes unsettled messages back together, in order, when its consumer ends
-     * @param emptied runs when the last recalled delivery has ended; must not block
-     */
-    public HeldDeliveries(MessageReader reader, boolean ordered, Runnable emptied) {
+    /** @param emptied runs when the last recalled delivery has ended; must not block */
+    public HeldDeliveries(MessageReader reader, WayBack wayBack, Runnable emptied) {
         this.reader = reader;
-        this.ordered = ordered;
+        this.wayBack = wayBack;
         this.emptied = emptied;
     }
 
@@ -76,33 +71,11 @@ public final class HeldDeliveries {
         return reserved;
     }
 
-    /** Reports that the consumer has stopped for good, and returns the deliveries that have waited for that. */
-    public void cancelled() {
-        List<Delivery> waited;
-        synchronized (this) {
-            isCancelled = true;
-            waited = List.copyOf(leaving);
-            leaving.clear();
-        }
-        waited.forEach(Delivery::requeue);
+    WayBack wayBack() {
+        return wayBack;
     }
 
-    /** Returns a delivery after the cancel. Until then, the broker would deliver it here again. */
-    void requeue(Delivery delivery) {
-        synchronized (this) {
-            if (!isCancelled) {
-                leaving.add(delivery);
-                return;
-            }
-        }
-        delivery.requeue();
-    }
-
-    boolean isOrdered() {
-        return ordered;
-    }
-
-    boolean isRecalled() {
+    public boolean isRecalled() {
         return recalled;
     }
 

@@ -185,8 +185,17 @@ public abstract sealed class InboundMessage {
 
         private final Delivery delivery;
         private final HeldDeliveries held;
-        private volatile boolean isReserved;
-        private boolean isAdopted;
+        private volatile Custody custody = Custody.HELD;
+
+        /** The one who is responsible for a delivery. A queue can postpone or must adopt, never both. */
+        private enum Custody {
+            /** The worker that takes it. */
+            HELD,
+            /** The thread that postpones it at a stop. */
+            RESERVED,
+            /** The worker that goes on with a stored copy. The consumer must keep its queue meanwhile. */
+            ADOPTED
+        }
 
         FromBroker(Delivery delivery, MessageReader reader, HeldDeliveries held) {
             super(reader);
@@ -212,7 +221,7 @@ public abstract sealed class InboundMessage {
 
         @Override
         public void giveBack() {
-            if (!held.isOrdered() && !isReserved) held.requeue(delivery); // alone it would come after later ones
+            if (custody != Custody.RESERVED) held.wayBack().giveBack(delivery);
         }
 
         @Override
@@ -220,16 +229,15 @@ public abstract sealed class InboundMessage {
             return held.isRecalled();
         }
 
-        /** An ordered queue keeps its copy, because an ack would bring the next delivery. */
         @Override
         public void postponed() {
-            if (!held.isOrdered()) done();
+            held.wayBack().postponed(this);
         }
 
         @Override
         public void adopted() {
-            if (!isAdopted) held.adopted(1);
-            isAdopted = true;
+            if (custody != Custody.ADOPTED) held.adopted(1);
+            custody = Custody.ADOPTED;
         }
 
         @Override
@@ -239,13 +247,13 @@ public abstract sealed class InboundMessage {
 
         @Override
         public void ended() {
-            if (isAdopted) held.adopted(-1);
+            if (custody == Custody.ADOPTED) held.adopted(-1);
             held.ended(this);
         }
 
         @Override
         public void reserve(boolean isReserved) {
-            this.isReserved = isReserved;
+            custody = isReserved ? Custody.RESERVED : Custody.HELD;
         }
 
         @Override

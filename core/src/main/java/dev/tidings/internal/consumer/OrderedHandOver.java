@@ -1,0 +1,90 @@
+package dev.tidings.internal.consumer;
+
+import dev.tidings.CircuitBreaker.State;
+import dev.tidings.internal.consumer.intake.HeldDeliveries;
+import dev.tidings.internal.consumer.intake.WayBack;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Environment;
+import java.time.Duration;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * For an ordered queue: gives all deliveries back at once, when the store has them or cannot take them. It never
+ * cancels, because the next consumer would get later messages while earlier ones are still here.
+ */
+final class OrderedHandOver implements HandOver {
+    /**
+     * The prefetch of every ordered queue. RabbitMQ puts returned messages behind earlier returned ones. A consumer
+     * with a smaller prefetch would take some of them, and return those behind the rest. Do not change the number:
+     * instances of different releases share a queue.
+     */
+    private static final int PREFETCH = 64;
+
+    /** How long the deliveries may take to leave. A running handler can hold them up. */
+    private static final Duration LONGEST_RECALL = Duration.ofSeconds(30);
+
+    private final boolean canPostpone;
+    private final Function<WayBack, HeldDeliveries> holders;
+    private final Environment environment;
+    private HeldDeliveries held;
+    private Broker.@Nullable Consumption consumption;
+    private long recalledAt;
+
+    /** @param canPostpone if false, deliveries wait here for a circuit breaker */
+    OrderedHandOver(boolean canPostpone, Function<WayBack, HeldDeliveries> holders, Environment environment) {
+        this.canPostpone = canPostpone;
+        this.holders = holders;
+        this.environment = environment;
+        this.held = holders.apply(new WayBack.Together());
+    }
+
+    @Override
+    public Phase phase() {
+        if (consumption == null) return Phase.IDLE;
+        return held.isRecalled() ? Phase.RECALLING : Phase.CONSUMING;
+    }
+
+    @Override
+    public int prefetch() {
+        return PREFETCH;
+    }
+
+    @Override
+    public HeldDeliveries held() {
+        return held;
+    }
+
+    @Override
+    public void began(Broker.Consumption consumption) {
+        this.consumption = consumption;
+    }
+
+    @Override
+    public void adjust(Obstacles all) {
+        var running = consumption;
+        if (running == null) return;
+        var obstacles = canPostpone ? all : new Obstacles(all.isPaused(), State.CLOSED, all.awaitsDatabase());
+        if (obstacles.areGatesShut() && !held.isRecalled()) {
+            recalledAt = environment.nanoTime();
+            held.recall(true);
+        }
+        if (!isTimeToLeave(obstacles)) return;
+        consumption = null;
+        held = holders.apply(new WayBack.Together()); // recalled deliveries stay recalled
+        running.giveBack();
+    }
+
+    private boolean isTimeToLeave(Obstacles obstacles) {
+        if (held.isRecalled() && environment.nanoTime() - recalledAt > LONGEST_RECALL.toNanos()) return true;
+        boolean goesOn = !obstacles.isPaused() && obstacles.breaker() == State.CLOSED;
+        boolean isRecallOver = held.isRecalled() && (goesOn || held.count() == 0);
+        return (isRecallOver || obstacles.awaitsDatabase()) && !held.hasAdopted(); // later messages would overtake it
+    }
+
+    /** Only now, so that the next consumer gets unsettled messages before any later one. */
+    @Override
+    public void handlersEnded() {
+        if (consumption != null) consumption.giveBack();
+    }
+}
