@@ -1,6 +1,7 @@
 package dev.tidings.spring;
 
 import dev.tidings.spi.store.Store;
+import jakarta.servlet.ServletContext;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -60,6 +61,12 @@ class ConsoleConfiguration {
                         "Give the application a DataSource and leave tidings.store.enabled on, or set the property to"
                                 + " false.");
             return ConsoleLifecycle.of(properties, database.getObject().dataSource(), context);
+        }
+
+        @Bean
+        ConsoleAddress tidingsConsoleAddress(TidingsProperties properties, ServletContext servlets) {
+            return new ConsoleAddress(
+                    servlets.getContextPath() + properties.console().path());
         }
 
         /** A servlet, not a filter: every filter of the application then runs first, whatever its order. */

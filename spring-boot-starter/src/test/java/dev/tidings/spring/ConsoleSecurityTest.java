@@ -20,9 +20,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.security.config.Customizer;
@@ -36,6 +39,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The console inside applications with Spring Security: one with Boot's defaults, and one without sessions. */
 @Tag("faults")
+@ExtendWith(OutputCaptureExtension.class)
 class ConsoleSecurityTest {
 
     @RegisterExtension
@@ -65,6 +69,11 @@ class ConsoleSecurityTest {
     @AfterAll
     static void stop() {
         applications.forEach(ConfigurableApplicationContext::close);
+    }
+
+    @Test
+    void the_log_names_the_address(CapturedOutput output) {
+        assertThat(output).contains("the console is at " + defaults, "the console is at " + stateless);
     }
 
     @Test
