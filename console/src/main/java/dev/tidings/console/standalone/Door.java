@@ -15,10 +15,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entrance of the standalone console. It checks the host, and finds the user by cookie or token. Thread-safe. */
@@ -28,6 +30,7 @@ final class Door {
     private static final Duration BETWEEN_PRINTS = Duration.ofSeconds(10);
     private static final String BEARER = "Bearer ";
     private static final String SCRIPT = "script";
+    private static final String WANTED = "-wanted";
     private static final int LONGEST_NAME = 100;
 
     private final Settings settings;
@@ -87,7 +90,7 @@ final class Door {
         if (request.path().equals("logout") && response.status() == 303)
             return response.header("Set-Cookie", cookie(request, "", Duration.ZERO));
         if (response.status() != 401) return response;
-        if (!request.isApi()) return loginPage(site, request, Occasion.NO_SESSION);
+        if (!request.isApi()) return askForLogin(site, request);
         var remedy = "Start the console with TIDINGS_CONSOLE_TOKEN, and send it as Authorization: Bearer TOKEN.";
         return site.refuse(request, new Refusal(401, "The token is missing or wrong.", remedy))
                 .header("WWW-Authenticate", "Bearer");
@@ -123,24 +126,40 @@ final class Door {
     }
 
     private @Nullable User session(Request request) {
-        var cookies = request.header("Cookie");
-        if (cookies == null) return null;
-        var cookie = cookieName(request);
-        for (var pair : cookies.split(";", -1)) {
-            var both = pair.strip().replace("\"", "").split("=", 2); // the JDK's client quotes the value
-            var user = both.length == 2 && both[0].equals(cookie) ? logins.user(both[1]) : null;
+        for (var secret : cookies(request, cookieName(request))) {
+            var user = logins.user(secret);
             if (user != null) return user;
         }
         return null;
+    }
+
+    private static List<String> cookies(Request request, String name) {
+        return Stream.ofNullable(request.header("Cookie"))
+                .flatMap(header -> Stream.of(header.split(";", -1)))
+                .map(pair -> pair.strip().replace("\"", "").split("=", 2)) // the JDK's client quotes the value
+                .filter(both -> both.length == 2 && both[0].equals(name))
+                .map(both -> both[1])
+                .toList();
+    }
+
+    private Response askForLogin(Site site, Request request) {
+        var page = loginPage(site, request, Occasion.NO_SESSION);
+        if (!WantedPage.isOpenedBy(request)) return page;
+        return page.header("Set-Cookie", wantedCookie(request, WantedPage.cookieOf(request)));
     }
 
     private Response login(Site site, Request request) {
         if (request.method().equals("POST")) return printLink(site, request);
         boolean hasKey = request.method().equals("GET") && request.query().startsWith("key=");
         var secret = hasKey ? logins.redeem(request.query().substring("key=".length())) : null;
-        var overview = Site.finish(request, Response.redirect("./"));
-        if (secret != null) return overview.header("Set-Cookie", cookie(request, secret, Logins.SESSION_LIFE));
-        if (request.user() != null) return overview;
+        var wanted = cookies(request, cookieName(request) + WANTED).stream().findFirst();
+        // A response sets one cookie, so a second visit uses up the wanted page.
+        if (secret != null)
+            return Site.finish(request, Response.redirect(wanted.isEmpty() ? "./" : "./login"))
+                    .header("Set-Cookie", cookie(request, secret, Logins.SESSION_LIFE));
+        if (request.user() != null)
+            return Site.finish(request, Response.redirect(WantedPage.addressIn(wanted.orElse(""))))
+                    .header("Set-Cookie", wantedCookie(request, ""));
         return loginPage(site, request, hasKey ? Occasion.LINK_USED : Occasion.NO_SESSION);
     }
 
@@ -169,7 +188,17 @@ final class Door {
      * which is the console's root under any prefix.
      */
     private String cookie(Request request, String value, Duration life) {
-        return cookieName(request) + "=" + value + "; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax"
+        return cookieName(request) + "=" + value + attributes(life);
+    }
+
+    /** An empty value deletes it. It needs a path, because a page in any directory sets it. */
+    private String wantedCookie(Request request, String value) {
+        return cookieName(request) + WANTED + "=" + value + "; Path="
+                + settings.address().getRawPath() + attributes(value.isEmpty() ? Duration.ZERO : Logins.LINK_LIFE);
+    }
+
+    private String attributes(Duration life) {
+        return "; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax"
                 + ("https".equals(settings.address().getScheme()) ? "; Secure" : "");
     }
 

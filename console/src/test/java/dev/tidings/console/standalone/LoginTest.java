@@ -11,12 +11,17 @@ import dev.tidings.console.Visitor;
 import dev.tidings.console.web.Role;
 import dev.tidings.operations.services.Services;
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -51,6 +56,39 @@ class LoginTest {
                 .doesNotContain(link.substring(link.indexOf('=') + 1));
         assertThat(second.status()).isEqualTo(401);
         assertThat(second.html().text()).contains("used up or too old");
+    }
+
+    @Test
+    void a_login_leads_once_to_the_page_that_was_opened(TestConsole console) throws Exception {
+        var root = console.standalone().address();
+        var wanted = root.resolve("failed/retries?queue=a%26b");
+        try (var browser = HttpClient.newBuilder()
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .cookieHandler(new CookieManager())
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .build()) {
+            arrival(browser, wanted, "text/html");
+            arrival(browser, root.resolve("flow"), "*/*"); // the poll of another tab
+
+            assertThat(arrival(browser, console.standalone().loginLink(), "text/html"))
+                    .isEqualTo(wanted);
+            assertThat(arrival(browser, console.standalone().loginLink(), "text/html"))
+                    .isEqualTo(root);
+        }
+    }
+
+    private static URI arrival(HttpClient browser, URI address, String type) throws Exception {
+        return browser.send(
+                        HttpRequest.newBuilder(address).header("Accept", type).build(), BodyHandlers.discarding())
+                .uri();
+    }
+
+    @Test
+    void a_login_never_leads_out_of_the_console() {
+        for (var address : List.of("//a.invalid", "https://a.invalid", "a/../..", "a/%2e%2e/b", "a?\r\nX: 1", "login"))
+            assertThat(WantedPage.addressIn(Base64.getUrlEncoder().encodeToString(address.getBytes(US_ASCII))))
+                    .isEqualTo("./");
+        assertThat(WantedPage.addressIn("%")).isEqualTo("./");
     }
 
     @Test
