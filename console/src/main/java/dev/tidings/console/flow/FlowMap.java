@@ -6,10 +6,10 @@ import java.util.List;
 /** The map in three columns: publishers, queues, and the services that consume them. Units are pixels at full size. */
 public record FlowMap(int height, List<Node> publishers, List<Box> queues, List<Node> consumers, int folded) {
 
-    public static final int WIDTH = 964;
-    public static final int NODE_WIDTH = 164;
+    public static final int WIDTH = 1010;
+    public static final int NODE_WIDTH = 236;
     public static final int NODE_HEIGHT = 48;
-    public static final int QUEUE_X = 340;
+    public static final int QUEUE_X = 344;
     public static final int QUEUE_WIDTH = 390;
     public static final int CONSUMER_X = WIDTH - NODE_WIDTH;
 

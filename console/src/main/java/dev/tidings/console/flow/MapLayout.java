@@ -201,7 +201,7 @@ final class MapLayout {
 
     private Node node(String service, String detail, int y, List<String> edges) {
         var href = Links.to("flow", "service", service);
-        return new Node(service, shortened(service, 17), detail, href, services.indexOf(service) % HUES, y, edges);
+        return new Node(service, shortened(service, 28), detail, href, services.indexOf(service) % HUES, y, edges);
     }
 
     private static String curve(int fromX, int fromY, int toX, int toY) {

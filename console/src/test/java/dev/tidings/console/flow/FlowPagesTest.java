@@ -47,6 +47,16 @@ class FlowPagesTest {
     }
 
     @Test
+    void the_map_has_room_for_usual_names(TestConsole console) {
+        Rows.of(console, "inventory_service_tidings").consumes("inventory.reservation-ran-out.queue", "order.placed");
+
+        assertThat(settled(console.viewer(), "flow")
+                        .select(".map-name, .map-label")
+                        .eachText())
+                .containsExactly("inventory_service_tidings", "inventory.reservation-ran-out.queue");
+    }
+
+    @Test
     void unknown_figures_are_shown_as_unknown(TestConsole console) {
         console.database()
                 .execute("insert into orders.inbox_consumer (consumer, progress) values ('quiet.queue', now())");
