@@ -102,6 +102,18 @@ class DeadLetterBodiesTest {
                 """);
     }
 
+    @Test
+    void a_reversal_is_printed_and_exported_as_an_escape(Parts parts) throws SQLException {
+        var reversal = Character.toString(0x202e);
+        var rows = UnhandledRows.fresh(parts).dead("a", "user" + reversal, "X", "\"" + reversal + "\"");
+
+        for (var call : List.of("dlq export", "dlq list", "dlq list --json", "dlq show 1"))
+            assertThat(rows.run(call.split(" ", -1)).out())
+                    .as(call)
+                    .contains("user\\u202e")
+                    .doesNotContain(reversal);
+    }
+
     private void assertRefused(UnhandledRows rows, byte[] file, String why) throws SQLException, IOException {
         var refused = replay(rows, file);
 

@@ -1,5 +1,6 @@
 package dev.tidings.cli.text;
 
+import dev.tidings.internal.text.Escapes;
 import dev.tidings.operations.text.JsonSyntax;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -32,11 +33,11 @@ public final class JsonText {
     }
 
     public static String line(JsonNode node) {
-        return LINE.writeValueAsString(node);
+        return Escapes.shown(LINE.writeValueAsString(node));
     }
 
     public static String indented(JsonNode node) {
-        return INDENTED.writeValueAsString(node);
+        return Escapes.shown(INDENTED.writeValueAsString(node));
     }
 
     /** @throws JacksonException if the text is not exactly one JSON value */

@@ -1,5 +1,6 @@
 package dev.tidings.cli.text;
 
+import dev.tidings.internal.text.Escapes;
 import dev.tidings.operations.text.ControlCharacters;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,6 @@ public final class Printable {
 
     /** Replaces control characters except line ends and tabs. */
     public static String lines(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}&&[^\\n\\t]]", "?");
+        return Escapes.shown(text.replaceAll("[\\p{Cc}&&[^\\n\\t]]", "?"));
     }
 }

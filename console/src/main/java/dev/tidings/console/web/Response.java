@@ -2,6 +2,7 @@ package dev.tidings.console.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tidings.internal.text.Escapes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +30,10 @@ public final class Response {
     }
 
     public static Response json(JsonNode value) {
-        return of("application/json", Json.MAPPER.writeValueAsBytes(value));
+        return of(
+                "application/json",
+                Escapes.shown(new String(Json.MAPPER.writeValueAsBytes(value), UTF_8))
+                        .getBytes(UTF_8));
     }
 
     static Response html(String text) {

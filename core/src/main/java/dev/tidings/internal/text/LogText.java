@@ -13,7 +13,7 @@ public final class LogText {
     public static String of(@Nullable String text) {
         if (text == null) return "-";
         var cut = text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
-        return cut.chars().noneMatch(Character::isISOControl) ? cut : escaped(cut);
+        return Escapes.shown(cut.chars().noneMatch(Character::isISOControl) ? cut : escaped(cut));
     }
 
     /** Returns the message of a failure, or its class if it has none. */

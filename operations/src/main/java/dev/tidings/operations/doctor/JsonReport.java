@@ -1,5 +1,6 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.text.Escapes;
 import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,7 +19,7 @@ public final class JsonReport {
     }
 
     public String text() {
-        return JSON.writeValueAsString(json());
+        return Escapes.shown(JSON.writeValueAsString(json()));
     }
 
     public ObjectNode json() {

@@ -1,6 +1,7 @@
 package dev.tidings.operations.failed;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.text.Escapes;
 import dev.tidings.operations.text.JsonSyntax;
 import java.nio.charset.Charset;
 import java.util.Arrays;
@@ -58,9 +59,9 @@ public final class EditableBody {
         }
     }
 
-    /** Returns the text with line feeds, and without a byte order mark. */
+    /** Returns the text with line feeds, with escapes for hidden characters, and without a byte order mark. */
     public String text() {
-        return LineEnds.asLineFeeds(unmarked(stored));
+        return Escapes.shown(LineEnds.asLineFeeds(unmarked(stored)));
     }
 
     /**
@@ -71,7 +72,7 @@ public final class EditableBody {
     Optional<byte[]> with(String typed) {
         var text = LineEnds.asLineFeeds(typed);
         if (text.equals(text()) || unmarked(text).equals(text())) return Optional.empty();
-        text = unmarked(text);
+        text = Escapes.restored(unmarked(text), unmarked(stored));
         if (text.length() > BodyPreview.LONGEST) throw tooLarge();
         var fault = JsonSyntax.fault(text);
         if (fault != null) throw new IllegalArgumentException("The text is not JSON, " + fault);

@@ -1,12 +1,14 @@
 package dev.tidings.operations.text;
 
+import dev.tidings.internal.text.Escapes;
+
 /** Characters in text from outside that would steer a terminal, or hide other text. */
 public final class ControlCharacters {
 
     private ControlCharacters() {}
 
-    /** Replaces each of them with a question mark, line ends too. */
+    /** Replaces controls with a question mark, line ends too. Shows the others as escapes. */
     public static String replaced(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        return Escapes.shown(text.replaceAll("\\p{Cc}", "?"));
     }
 }
