@@ -8,6 +8,7 @@ import dev.tidings.console.flow.FlowRoutes;
 import dev.tidings.console.message.MessageRoutes;
 import dev.tidings.console.overview.OverviewRoutes;
 import dev.tidings.console.sagas.SagaRoutes;
+import dev.tidings.console.sample.MenuCounts;
 import dev.tidings.console.web.Context;
 import dev.tidings.console.web.Request;
 import dev.tidings.console.web.Response;
@@ -47,6 +48,7 @@ public final class Console implements AutoCloseable {
             EventRoutes.addTo(routes, context);
             ContractRoutes.addTo(routes, context);
             ActivityRoutes.addTo(routes, context);
+            MenuCounts.addTo(routes, context);
             return new Console(context, new Site(context, routes, STYLESHEETS));
         } catch (RuntimeException e) {
             context.close();

@@ -4,6 +4,7 @@ import static dev.tidings.console.MarkedRows.MARKUP;
 import static dev.tidings.console.MarkedRows.PRIVATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.console.sample.MenuCounts;
 import dev.tidings.console.web.Links;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Route;
@@ -44,6 +45,7 @@ class MarkupTest {
                 .toList();
         assertThat(questions(console)
                         .filter(route -> route.api() == null)
+                        .filter(route -> !route.pattern().equals(MenuCounts.ADDRESS)) // it has only numbers
                         .filter(route -> showing.stream().noneMatch(reply -> isOf(route, reply))))
                 .as("pages that no link leads to, or that never show the markup")
                 .isEmpty();

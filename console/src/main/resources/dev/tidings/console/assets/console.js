@@ -176,6 +176,23 @@
     document.getElementById('search')?.focus();
   });
 
+  async function showCounts() {
+    const places = all(document, '.menu-count');
+    if (document.hidden || !places.length) return;
+    const counts = await fetch('menu', {redirect: 'error', headers: {'X-Requested-With': 'XMLHttpRequest'}})
+      .then(answer => answer.json())
+      .catch(() => ({overview: {text: '?', label: 'The counts are unknown'}}));
+    for (const place of places) {
+      const count = counts[place.dataset.count];
+      place.hidden = !count;
+      place.textContent = count?.text;
+      place.title = count?.label ?? '';
+    }
+  }
+  showCounts();
+  setInterval(showCounts, 10000);
+  document.addEventListener('visibilitychange', showCounts);
+
   // The notice belongs to one visit, not to the address that people share.
   const address = new URL(location.href);
   if (address.searchParams.has('notice')) {

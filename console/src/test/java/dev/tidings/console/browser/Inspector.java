@@ -145,6 +145,15 @@ final class Inspector {
         return leaveBy(button::click);
     }
 
+    /** Waits until the menu shows a count for this page. */
+    Inspector seesCount(String page, String label) {
+        soon().untilAsserted(() -> assertThat(
+                        find(".menu-count[data-count=" + page + "]").getAccessibleName())
+                .startsWith(label));
+        note("GET", "/menu");
+        return this;
+    }
+
     /** Waits for the action that a page sends by itself. */
     Inspector seesAnswerOf(String action, String text) {
         sees(text);

@@ -61,7 +61,7 @@ class ShopInChromiumTest {
                 .sees("Send or delete")
                 .sees("handler-failed ConnectException")
                 .check("overview");
-        person.open("flow").sees("paused").check("flow");
+        person.open("flow").sees("paused").seesCount("sagas", "Stuck sagas: 2").check("flow");
         person.follow("[data-queue='email.receipt.queue'] th a")
                 .sees("order.confirmed")
                 .check("queue");

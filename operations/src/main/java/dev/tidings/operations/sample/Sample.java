@@ -43,6 +43,12 @@ public record Sample(
         return !(diagnosis.broker() instanceof Part.NotLookedAt);
     }
 
+    /** Returns false if the figures of a database or of a service are missing. */
+    public boolean hasAllServices() {
+        int ofBroker = diagnosis.broker() instanceof Part.Unreachable ? 1 : 0;
+        return diagnosis.database() instanceof Part.Seen && outages.size() <= ofBroker;
+    }
+
     public List<Finding> findingsOf(String service) {
         return findings.stream().filter(each -> each.service().equals(service)).toList();
     }
