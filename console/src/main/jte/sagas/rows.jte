@@ -5,11 +5,15 @@
 @param String label
 @param String id
 @param List<SagaRow> rows
+@param String form = null
 @template.ui.table(label = label, head = @`<th>Saga</th><th>Status</th><th>Step and reason</th><th class="number">Duration</th><th>Changed</th>`, content = @`
   @for(var row : rows)
     !{var saga = row.saga();}
     <tr id="${id}-${row.service()}-${saga.id().toString()}">
-      <th scope="row"><a href="${row.address()}">${saga.key()}</a><span class="sub">${saga.name()} · ${row.service()}</span></th>
+      <th scope="row"><div class="saga-choice">
+        @if(form != null && saga.pending() == null)<input type="checkbox" name="id" value="${saga.id().toString()}" form="${form}" aria-label="Choose ${saga.name()} ${saga.key()}">@endif
+        <div><a href="${row.address()}">${saga.key()}</a><span class="sub">${saga.name()} · ${row.service()}</span></div>
+      </div></th>
       <td>
         <span class="saga-badges">
           @template.ui.badge(tone = SagaWords.tone(saga.status()), text = SagaWords.word(saga.status()))

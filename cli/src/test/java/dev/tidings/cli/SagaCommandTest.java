@@ -3,6 +3,7 @@ package dev.tidings.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -130,6 +131,46 @@ class SagaCommandTest {
         assertThat(rows.run("saga", "skip", ID.toString()).err()).contains("--because");
         assertThat(rows.run("saga", "show").err()).contains("Choose one saga, by its ID or with --name and --key.");
         assertThat(rows.run("saga", "list", "--limit", "0").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void show_takes_a_key_and_asks_for_the_name_if_several_sagas_have_it(Parts parts) throws SQLException {
+        var rows = stuck(parts);
+        var key = "c8264b47-cc78-4e28-ad24-505c23211ce0";
+        assertThat(rows.run("saga", "show", "o-7").out()).contains("order v1");
+        parts.execute("""
+            insert into %s.saga (id, name, version, key, status, state, progress, correlation_id)
+            select gen_random_uuid(), 'refund', 1, key, 'RUNNING', '{}', '{"steps": []}', 'c'
+              from unnest(array['o-7', '%s']) key""".formatted(rows.schema(), key));
+
+        assertThat(rows.run("saga", "show", key.toUpperCase(Locale.ROOT)).out()).contains("refund v1");
+        assertThat(rows.run("saga", "show", "o-7").err()).contains("--name order or --name refund");
+        assertThat(rows.run("saga", "show", "o-7", "--name", "refund").out()).contains("refund v1");
+        assertThat(rows.run("saga", "show", "o-8").exitCode()).isEqualTo(3);
+    }
+
+    @Test
+    void stuck_sagas_are_listed_and_resumed_by_their_age(Parts parts) throws SQLException {
+        var rows = stuck(parts);
+
+        assertThat(rows.run("saga", "list", "--younger-than", "1h").out()).contains("o-7");
+        assertThat(rows.run("saga", "list", "--older-than", "1h").out()).contains("No sagas");
+        assertThat(rows.run("saga", "resume", "o-7", "--all", "--because", "x").exitCode())
+                .isEqualTo(2);
+        assertThat(rows.run("saga", "resume", "o-7", "--dry-run", "--because", "x")
+                        .exitCode())
+                .isEqualTo(2);
+        assertThat(rows.run("saga", "resume", "--all", "--older-than", "1h", "--because", "x")
+                        .out())
+                .contains("No stuck saga");
+        assertThat(rows.run("saga", "resume", "--all", "--dry-run", "--because", "x")
+                        .out())
+                .contains("Would resume 1 saga.");
+        assertThat(rows.run("saga", "resume", "--all", "--name", "order", "--because", "x")
+                        .out())
+                .contains("Requested for 1 of 1");
+        assertThat(parts.count("select count(*) from %s.operator_audit".formatted(rows.schema())))
+                .isOne();
     }
 
     private static UnhandledRows stuck(Parts parts) throws SQLException {

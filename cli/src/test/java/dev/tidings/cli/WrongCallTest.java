@@ -52,8 +52,6 @@ class WrongCallTest {
                 "dlq show 0 | '0' is not the number of a message",
                 "dlq replay 12 x3 | 'x3' is not the number of a message",
                 "retries now 99999999999999999999 | is not the number of a message",
-                "saga show order-7 | 'order-7' is not the id of a saga, as list prints it. For a business key use",
-                "saga skip 1-1-1-1-1 --because x | is not the id of a saga",
                 "dlq list --older-than yesterday | 'yesterday' is not a duration such as",
                 "dlq list --older-than 999999999d | '999999999d' is longer than 36500d",
                 "doctor --max-age 5 | '5' is not a duration such as",

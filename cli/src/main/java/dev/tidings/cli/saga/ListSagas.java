@@ -2,14 +2,17 @@ package dev.tidings.cli.saga;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.cli.text.AgeOptions;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.saga.SagaJson;
+import dev.tidings.operations.saga.SagaLookup;
 import dev.tidings.operations.text.Ages;
-import dev.tidings.postgres.StoreInspection;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaFilter;
 import dev.tidings.saga.Sagas.SagaView;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +28,9 @@ final class ListSagas implements Callable<Integer> {
 
     @Mixin
     private final Store store;
+
+    @Mixin
+    private final AgeOptions ages = new AgeOptions();
 
     @Option(names = "--name", paramLabel = "SAGA", description = "Only with this name.")
     private @Nullable String name;
@@ -49,11 +55,11 @@ final class ListSagas implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 1 || limit > 10_000) throw store.wrong("--limit must be 1 to 10000.");
-        return store.withEach(service -> list(service.store()));
+        return store.withEach(this::list);
     }
 
-    private int list(StoreInspection inspected) {
-        var sagas = inspected.sagas().list(new SagaFilter(name, status), limit);
+    private int list(Service service) throws SQLException {
+        var sagas = SagaLookup.list(service, new SagaFilter(name, status), ages.range(), limit);
         if (json) store.printJson(SagaJson.list(sagas));
         else print(sagas);
         return Exit.DONE;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
         name = "saga",
         description = {
             "Shows sagas and their history, and repairs sagas that are stuck.",
-            "Choose a saga by its ID, or with --name and --key. Its service acts on a request within seconds.",
+            "Choose a saga by its ID or its business key. Its service acts on a request within seconds.",
             "Exit code 3: the saga does not exist or does not allow the request."
         },
         mixinStandardHelpOptions = true,

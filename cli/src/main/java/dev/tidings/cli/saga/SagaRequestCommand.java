@@ -2,13 +2,16 @@ package dev.tidings.cli.saga;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.cli.text.AgeOptions;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.saga.ResumableSagas;
 import dev.tidings.operations.saga.SagaJson;
 import dev.tidings.operations.saga.SagaRequests;
 import dev.tidings.operations.saga.SagaRequests.Answer;
 import dev.tidings.operations.saga.SagaRequests.Asking;
 import dev.tidings.saga.SagaRequest;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,19 +21,19 @@ import picocli.CommandLine.Option;
 abstract class SagaRequestCommand implements Callable<Integer> {
 
     @Mixin
-    private final Store store;
+    final Store store;
 
     @Mixin
-    private final SagaSelection wanted = new SagaSelection();
+    final SagaSelection wanted = new SagaSelection();
 
     private final SagaRequest request;
 
     @Option(names = "--because", paramLabel = "TEXT", required = true, description = "Reason, for the saga's log.")
     @SuppressWarnings("NullAway.Init") // picocli sets it
-    private String because;
+    String because;
 
     @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
+    boolean json;
 
     private SagaRequestCommand(Store store, SagaRequest request) {
         this.store = store;
@@ -42,8 +45,45 @@ abstract class SagaRequestCommand implements Callable<Integer> {
             description = "Retries the step on which a saga is stuck.",
             mixinStandardHelpOptions = true)
     static final class Resume extends SagaRequestCommand {
+
+        @Option(
+                names = "--all",
+                description = "All stuck sagas without a pending request, up to 1000. --name and the ages narrow them.")
+        private boolean all;
+
+        @Mixin
+        private final AgeOptions ages = new AgeOptions();
+
+        @Option(names = "--dry-run", description = "With --all: only count the sagas.")
+        private boolean dryRun;
+
         Resume(Store store) {
             super(store, SagaRequest.RESUME);
+        }
+
+        @Override
+        int ask(Service service) throws SQLException {
+            if (!all && (dryRun || !ages.range().isAny())) throw store.wrong("--dry-run and the ages need --all.");
+            if (!all) return super.ask(service);
+            if (wanted.namesOne()) throw store.wrong("Choose either one saga, or --all.");
+            var chosen = ResumableSagas.of(service, List.of(), wanted.name(), ages.range());
+            long asked = dryRun
+                    ? 0
+                    : ResumableSagas.resume(service, chosen.ids(), chosen.lastChange(), store.who(), because);
+            if (json) store.printJson(chosen.json(asked));
+            else print(chosen, asked);
+            return !dryRun && (chosen.hasMore() || asked < chosen.sagas().size()) ? Exit.NOT_SO : Exit.DONE;
+        }
+
+        private void print(ResumableSagas chosen, long asked) {
+            int count = chosen.sagas().size();
+            var sagas = count + (count == 1 ? " saga." : " sagas.");
+            if (count == 0) store.print("No stuck saga without a pending request matches.");
+            else if (dryRun) store.print("Would resume " + sagas);
+            else
+                store.print("Requested for " + asked + " of " + sagas + " The service acts within seconds. To check: "
+                        + store.command("saga list --status STUCK"));
+            if (chosen.hasMore()) store.print("More sagas are stuck than one call resumes. Repeat it for the others.");
         }
     }
 
@@ -83,8 +123,8 @@ abstract class SagaRequestCommand implements Callable<Integer> {
         return store.withService(this::ask);
     }
 
-    private int ask(Service service) throws SQLException {
-        var saga = wanted.in(service.store(), store);
+    int ask(Service service) throws SQLException {
+        var saga = wanted.in(service, store);
         if (saga == null) return Exit.NOT_SO;
         var answer = SagaRequests.ask(service, saga.id(), new Asking(request, store.who(), because, null));
         boolean asked = answer instanceof Answer.Asked;

@@ -30,12 +30,12 @@ final class ShowSaga implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.withOwner(wanted.toString(), service -> wanted.find(service.store(), store) != null, this::show);
+        return store.withOwner(wanted.toString(), service -> wanted.find(service, store) != null, this::show);
     }
 
     private int show(Service service) throws SQLException {
         var inspected = service.store();
-        var saga = wanted.in(inspected, store);
+        var saga = wanted.in(service, store);
         if (saga == null) return Exit.NOT_SO;
         var log = inspected.sagas().log(saga.id());
         var waits = SagaReport.openWaitsOf(service, saga.id());

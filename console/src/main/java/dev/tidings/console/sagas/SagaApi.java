@@ -38,6 +38,8 @@ final class SagaApi {
                         SagaApi::list)
                 .query("service", "Only this service.")
                 .query("name", "Only sagas with this name.")
+                .query("youngerThan", "Only with a last change newer than this age, such as 15m.")
+                .query("olderThan", "Only with a last change older than this age.")
                 .query(
                         "status",
                         "stuck, failing, active, running or compensating: the oldest first. completed, compensated,"

@@ -39,6 +39,7 @@ public final class SagaRoutes {
                         address(call.service().name(), call.uuid("id")),
                         "Asked the saga to " + SagaRequests.verb(request) + ".");
             });
+        ResumeRoutes.addTo(routes);
         SagaApi.addTo(routes);
     }
 
@@ -60,7 +61,7 @@ public final class SagaRoutes {
         UUID after = call.optional("after") == null ? null : call.uuid("after");
         if (after != null && call.optional("service") == null)
             throw Refusal.badRequest("The value of after belongs to one service.", "Name the service, too.");
-        return new SagaList.Query(call.optional("name"), group, after, PAGE);
+        return new SagaList.Query(call.optional("name"), group, after, PAGE, AgeFilter.of(call));
     }
 
     private static Response show(Call call) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.tidings.operations.saga;
 
+import dev.tidings.operations.AgeRange;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.saga.SagaCounts.OfName;
 import java.sql.SQLException;
@@ -46,7 +47,7 @@ public record SagaOverview(
         /** Spares the query if the counts say that it would find nothing. */
         List<SagaSummary> first(SagaGroup group, Predicate<OfName> hasSome) throws SQLException {
             if (counts.stream().noneMatch(hasSome)) return List.of();
-            return SagaList.of(service, new SagaList.Query(name, group, null, FIRST))
+            return SagaList.of(service, new SagaList.Query(name, group, null, FIRST, AgeRange.ANY))
                     .sagas();
         }
     }

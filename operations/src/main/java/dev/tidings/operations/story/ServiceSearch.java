@@ -84,7 +84,7 @@ final class ServiceSearch {
         select correlation_id from {schema}.event where stream_type = ? and stream_id = ? order by version desc limit 10""";
 
     private static final Pattern NUMBER = Pattern.compile("#?(\\d{1,18})");
-    private static final Pattern AN_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    static final Pattern AN_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final List<Table> OF_MESSAGES = List.of(Table.OUTBOX, Table.SCHEDULED, Table.FAILED);
     private static final String TIMED_OUT = "57014";
 

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,8 +39,15 @@ public final class Story {
      */
     public static Story about(String id, List<StoreInspection> stores) {
         var found = about(List.of(id), stores);
+        if (found.isEmpty() && !usualSpelling(id).equals(id)) return about(usualSpelling(id), stores);
         var correlations = found.correlations();
         return correlations.isEmpty() ? found : about(correlations, stores);
+    }
+
+    /** Returns a pasted id without spaces at its ends, and a UUID in lower case. */
+    public static String usualSpelling(String pasted) {
+        var id = pasted.strip();
+        return ServiceSearch.AN_ID.matcher(id).matches() ? id.toLowerCase(Locale.ROOT) : id;
     }
 
     /** Returns the story of facts that a search has found. */
