@@ -10,9 +10,9 @@
 <header class="rail">
   <a class="skip" href="${view.here()}#main" data-skip>Skip to the content</a>
   <a class="brand" href="./"><img src="${view.asset("icon.svg")}" alt="" width="26" height="26">Tidings</a>
-  <form class="search" role="search" action="message" method="get">
+  <form class="search" role="search" action="message/find" method="get">
     @template.ui.icon(name = "search")
-    <input type="search" name="id" id="search" required placeholder="Id, subject or key" aria-label="Find a message by id, subject or key" aria-keyshortcuts="/" autocomplete="off" spellcheck="false">
+    <input type="search" name="text" id="search" required maxlength="1000" placeholder="Id or any text" aria-label="Find by id, subject, key or any text" aria-keyshortcuts="/" autocomplete="off" spellcheck="false">
     <kbd aria-hidden="true">/</kbd>
   </form>
   <nav class="pages" aria-label="Pages">

@@ -5,7 +5,8 @@
 @param StoryPage model
 !{var trace = model.trace(); var timeline = trace.timeline(); var waiting = timeline.waiting();}
 @template.layout(view = view, title = "Message " + model.id(), content = @`
-  @template.message.search(view = view)
+  @template.message.search(view = view, text = model.id())
+  <p class="muted">This page shows exact matches. <a id="find-all" href="${view.link("message/find", "text", model.id(), "list", true)}">List everything that contains this text</a>.</p>
   @template.ui.outages(outages = model.outages())
   @if(!trace.letters().isEmpty() || !trace.streams().isEmpty())
     <ul class="story-named" id="named" aria-label="With this id">

@@ -7,6 +7,7 @@ import dev.tidings.cli.contract.ContractsCommand;
 import dev.tidings.cli.doctor.DoctorCommand;
 import dev.tidings.cli.event.EventsCommand;
 import dev.tidings.cli.explain.ExplainCommand;
+import dev.tidings.cli.explain.FindCommand;
 import dev.tidings.cli.saga.SagaCommand;
 import dev.tidings.cli.subscription.SubscriptionsCommand;
 import dev.tidings.cli.unhandled.DeadLetterCommand;
@@ -82,6 +83,7 @@ public final class Launcher {
         commandLine
                 .addSubcommand(new DoctorCommand(environment, InstantSource.system()))
                 .addSubcommand(new ConsoleCommand(environment))
+                .addSubcommand(new FindCommand(environment))
                 .addSubcommand(new ExplainCommand(environment, InstantSource.system()))
                 .addSubcommand(DeadLetterCommand.commandLine(environment))
                 .addSubcommand(RetriesCommand.commandLine(environment))

@@ -32,6 +32,7 @@ class ReleasedCommandsTest {
         doctor --queue absent.queue --json
         explain m1
         explain nothing
+        find m1 --json
         contracts can-publish FOLDER bell.rung 1.0.0 --json
         contracts retire absent.queue
         dlq list --limit 1 --json

@@ -22,7 +22,7 @@ class MarkupTest {
     private static final String SEARCH = Links.to("message", "id", MARKUP);
 
     private static final List<String> TEXTS =
-            List.of("service", "queue", "type", "reason", "exception", "subject", "id", "name", "key", "who");
+            List.of("service", "queue", "type", "reason", "exception", "subject", "id", "name", "key", "who", "text");
 
     /** Only an event that is too large for its preview links to this. */
     private static final String EVENT_DATA =

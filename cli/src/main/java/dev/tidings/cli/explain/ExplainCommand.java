@@ -4,6 +4,7 @@ import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.story.Story;
+import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.StoreInspection;
 import java.time.InstantSource;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class ExplainCommand implements Callable<Integer> {
         store.complain("Nothing found for " + id + ".");
         store.complain(
                 "→ Check the id. Services keep the history for a week, and only with tidings.store.history=true.");
+        store.complain("→ For a part of an id, or any other text, use " + Tool.COMMAND + " find TEXT.");
         return Exit.NOT_SO;
     }
 }

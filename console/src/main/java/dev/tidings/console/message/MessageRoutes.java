@@ -7,11 +7,13 @@ import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.Response;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Routes;
+import dev.tidings.operations.story.Story;
 import dev.tidings.operations.story.Trace.Reach;
 import dev.tidings.operations.story.TraceJson;
 import dev.tidings.operations.story.TraceSearch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The addresses of the page Message. */
 public final class MessageRoutes {
@@ -20,6 +22,7 @@ public final class MessageRoutes {
 
     public static void addTo(Routes routes, Context context) {
         routes.page("message", Role.VIEWER, MessageRoutes::page);
+        FindRoutes.addTo(routes);
         routes.apiGet("message", Role.VIEWER, "Tells what happened to a message, over all services.", call -> {
                     var found = search(call);
                     return Response.json(TraceJson.of(found.trace()).set("outages", Json.outages(found.outages())));
@@ -55,9 +58,10 @@ public final class MessageRoutes {
     /** A pasted id often has spaces at its ends. But a subject or a key may have them too, so the exact text wins. */
     private static StoryPage search(Call call) {
         var text = call.text("id");
-        var id = text.strip();
-        if (!id.isEmpty() && !id.equals(text) && text.length() <= TraceSearch.LONGEST_TEXT) {
-            var exact = search(call, text);
+        var id = Story.usualSpelling(text);
+        for (var typed : Stream.of(text, text.strip()).distinct().toList()) {
+            if (id.isEmpty() || id.equals(typed) || typed.length() > TraceSearch.LONGEST_TEXT) continue;
+            var exact = search(call, typed);
             if (!exact.trace().isEmpty()) return exact;
         }
         return search(call, id);

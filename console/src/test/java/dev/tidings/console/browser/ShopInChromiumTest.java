@@ -85,6 +85,7 @@ class ShopInChromiumTest {
     @Test
     @Order(3)
     void the_search_box_leads_to_the_story_of_an_order() {
+        person.open("message/find?text=471").sees("results").check("find");
         person.open("message").check("search");
         person.leaveBy(() -> press("/", "4712", Keys.ENTER))
                 .sees("made it a dead letter")
@@ -204,7 +205,7 @@ class ShopInChromiumTest {
     }
 
     @Test
-    void sagas_are_resumed_skipped_retried_and_cancelled() {
+    void sagas_are_resumed_skipped_retried_and_cancelled(TestConsole console) {
         person.open(shop.saga(4714)).confirm("resume", "[data-opens=resume]", "the bank is back");
         person.open(shop.saga(4717))
                 .confirm("skip", "[data-opens=skip]", "refunded by hand")
@@ -213,6 +214,13 @@ class ShopInChromiumTest {
         person.open(shop.saga(4721)).confirm("cancel-saga", "[data-opens=cancel]", "the customer called");
 
         shop.awaitRows("order_service.operator_audit where what like 'saga %'", 4);
+
+        console.database().execute("""
+            insert into order_service.saga (id, name, version, key, status, state, progress, correlation_id)
+            values (uuidv7(), 'return', 1, '4730', 'STUCK', '{}', '{"steps": []}', 'c')""");
+        person.open("sagas?status=stuck&name=return").follow(".saga-all").check("resume-all");
+        person.find("#resume [name=why]").sendKeys("the bank is back");
+        person.submit("#resume .primary").sees("Asked 1 saga");
     }
 
     @Test
