@@ -41,7 +41,8 @@ public final class Migrations {
             "V19__operations.sql",
             "V20__less_work.sql",
             "V21__short_statements.sql",
-            "V22__saga_wait.sql");
+            "V22__saga_wait.sql",
+            "V23__trends.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -31,6 +31,7 @@ import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.TrendRecords;
 import dev.tidings.spi.store.TroubleRecords;
 import dev.tidings.spi.store.Unhandled;
 import java.util.List;
@@ -290,6 +291,11 @@ public final class PostgresStore implements Store {
     @Override
     public ServiceRecords serviceRecords() {
         return new PostgresServiceRecords(database, schema);
+    }
+
+    @Override
+    public TrendRecords trends() {
+        return new PostgresTrends(database, schema);
     }
 
     @Override

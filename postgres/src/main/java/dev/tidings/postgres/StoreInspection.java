@@ -71,7 +71,9 @@ public final class StoreInspection {
             "operator_audit",
             "saga_wait",
             "saga_event",
-            "saga_wait_step");
+            "saga_wait_step",
+            "service_instance",
+            "service_trend");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """

@@ -118,6 +118,7 @@ final class TablesCheck {
         var denied = new ArrayList<String>();
         var needed = new ArrayList<>(StoreInspection.tables());
         needed.removeAll(PostgresServiceRecords.TABLES);
+        needed.removeAll(PostgresTrends.TABLES);
         try (var statement = connection.prepareStatement(schema.in(NOT_ALLOWED))) {
             statement.setArray(1, SqlArrays.of(connection, "text", needed, table -> table));
             statement.setArray(2, SqlArrays.of(connection, "text", Migrations.functions(), function -> function));

@@ -214,6 +214,7 @@ class LeastPrivilegesTest implements StoreContract {
     @Test
     @Tag("sample")
     void a_service_runs_without_the_right_to_record_its_queues() throws SQLException {
+        for (var table : PostgresTrends.TABLES) revoke("all on " + schema.name() + "." + table + " from " + SERVICE);
         for (var table : PostgresServiceRecords.TABLES)
             revoke("all on " + schema.name() + "." + table + " from " + SERVICE);
         var handled = new CopyOnWriteArrayList<Knocked>();

@@ -34,7 +34,10 @@ final class SchemaReference {
             new Subject("projections", "Projections of the event store.", "event_(project|definition|parked|backlogs)"),
             new Subject("events", "The event store.", "event"),
             new Subject("personal-data", "The keys of personal data.", "personal"),
-            new Subject("services", "The queues, types and sagas that services declare.", "service|announcement"),
+            new Subject(
+                    "services",
+                    "The queues, types and sagas that services declare, their instances and their trends.",
+                    "service|announcement"),
             new Subject(
                     "operations",
                     "Troubles, the history of messages, bulk jobs and the audit trail.",

@@ -52,10 +52,13 @@ class UpgradedRightsTest {
             assertThat(rights(owner, "pauser", "operator_job")).isEmpty();
             for (var table : List.of("service_queue", "service_binding"))
                 assertThat(rights(owner, "retirer", table)).containsExactly("select", "delete");
-            for (var table : List.of("saga_wait", "saga_event", "saga_wait_step")) {
+            for (var table :
+                    List.of("saga_wait", "saga_event", "saga_wait_step", "service_instance", "service_trend")) {
                 assertThat(rights(owner, "onlooker", table)).containsExactly("select");
                 assertThat(rights(owner, "stranger", table)).isEmpty();
             }
+            for (var table : PostgresTrends.TABLES)
+                assertThat(rights(owner, "service", table)).hasSize(4);
             try (var pool = OwnSchema.pool(server.jdbcUrl(), "service", "")) {
                 PostgresStore.of(pool).verify(); // fails if the migration forgets one of its tables or functions
             }

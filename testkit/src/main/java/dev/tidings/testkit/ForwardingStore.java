@@ -25,6 +25,7 @@ import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.TrendRecords;
 import dev.tidings.spi.store.TroubleRecords;
 import dev.tidings.spi.store.Unhandled;
 import java.util.List;
@@ -160,6 +161,11 @@ public abstract class ForwardingStore implements Store {
     @Override
     public @Nullable ServiceRecords serviceRecords() {
         return store.serviceRecords();
+    }
+
+    @Override
+    public @Nullable TrendRecords trends() {
+        return store.trends();
     }
 
     @Override

@@ -19,12 +19,16 @@ import dev.tidings.internal.consumer.ContractAnnouncer;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.description.ServiceRecorder;
+import dev.tidings.internal.description.ThisInstance;
+import dev.tidings.internal.description.TrendReporter;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.monitoring.AgeBudgets;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.monitoring.HistoryRecorder;
 import dev.tidings.internal.monitoring.Listeners;
+import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.ObservedBroker;
+import dev.tidings.internal.monitoring.QueueAges;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.personal.KeyedFormat;
@@ -71,6 +75,7 @@ public final class Assembly {
     private final Environment environment;
     private final @Nullable Store store;
     private final AgeBudgets ageBudgets = new AgeBudgets();
+    private final MessageCounts counts = new MessageCounts();
     private final Broker broker;
     private final KeyedFormat format;
     private final Messaging messaging;
@@ -107,7 +112,8 @@ public final class Assembly {
                 ports.format(), store == null ? null : store.personalKeys(), settings.masterKeys(), types);
         var interception = blueprint.observers().interception().with(tracing, ports.chosenTransactions());
         this.messaging = Messaging.of(source, broker, format, types, tracing, interception, environment);
-        var relay = store == null ? null : newRelay(store);
+        var name = store == null ? "" : newName();
+        var relay = store == null ? null : newRelay(store, name);
         this.strategy = relay == null ? messaging.confirmed() : relay.publishStrategy();
         this.unitOfWork = store == null
                 ? messaging.unitOfWork(ports.chosenTransactions(), strategy)
@@ -126,6 +132,7 @@ public final class Assembly {
         this.events = projections == null ? null : projections.events();
         var announcer = newAnnouncer(subscriptions);
         var recorder = newRecorder(subscriptions);
+        var trends = recorder == null ? null : newTrends(name, subscriptions);
         this.lookout = newLookout();
         var notes = newNotes();
         var sources = new Sampler.Sources(
@@ -142,6 +149,7 @@ public final class Assembly {
         var parts = new ArrayList<Part>();
         if (store != null) parts.add(Part.startedBy(() -> contact.verify(store, format)));
         parts.add(Part.startedBy(() -> contact.connect(broker, topology)).at(DISCONNECT, broker::close));
+        if (trends != null) parts.add(Part.startedBy(() -> trends.start(contact.isDatabaseUp())));
         if (relay != null)
             parts.add(Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));
         parts.add(Part.withoutStart().at(STOP_PUBLISHING, requests::close));
@@ -150,8 +158,8 @@ public final class Assembly {
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
         if (recorder != null)
-            parts.add(
-                    Part.startedBy(() -> recorder.start(contact.isDatabaseUp())).at(STOP_REPORTS, recorder::close));
+            parts.add(Part.startedBy(() -> recorder.start(contact.isDatabaseUp(), trends))
+                    .at(STOP_REPORTS, recorder::close));
         parts.add(Part.startedBy(consumers::start).at(AWAIT_HANDLERS, () -> consumers.close(settings.drainTimeout())));
         parts.add((application.hasWork() ? Part.startedBy(watch::start) : Part.withoutStart())
                 .at(STOP_REPORTS, watch::stop));
@@ -192,10 +200,13 @@ public final class Assembly {
         return Listeners.of(all);
     }
 
-    private Relay newRelay(Store store) {
+    /** No other instance has or had this name. */
+    private String newName() {
         var random = environment.random();
-        // No other instance has or had this name.
-        var name = source + "/" + ProcessHandle.current().pid() + "/" + new UUID(random.nextLong(), random.nextLong());
+        return source + "/" + ProcessHandle.current().pid() + "/" + new UUID(random.nextLong(), random.nextLong());
+    }
+
+    private Relay newRelay(Store store, String name) {
         return Relay.of(
                 store.outbox(),
                 store.outboxView(),
@@ -236,6 +247,7 @@ public final class Assembly {
                 store == null ? null : store.pauses(),
                 blueprint.settings().limits(),
                 listeners,
+                counts,
                 watch,
                 blueprint.observers().tracing(),
                 environment);
@@ -279,6 +291,19 @@ public final class Assembly {
         var application = blueprint.application();
         var description = new ServiceDescription(subscriptions, application.sagas(), application.namedTypes());
         return new ServiceRecorder(records, source, description, messaging.published(), environment);
+    }
+
+    private @Nullable TrendReporter newTrends(String name, List<Subscription> subscriptions) {
+        var records = store == null ? null : store.trends();
+        if (records == null) return null;
+        var queues = subscriptions.stream()
+                .map(each -> QueueSubscription.from(each).queue())
+                .distinct()
+                .sorted()
+                .toList();
+        var ages = new QueueAges(broker, consumers::states, environment);
+        return new TrendReporter(
+                records, ThisInstance.named(name, source, queues), counts, ages::now, environment::nanoTime);
     }
 
     private Lookout newLookout() {

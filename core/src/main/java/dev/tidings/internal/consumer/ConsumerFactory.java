@@ -28,6 +28,7 @@ import dev.tidings.internal.consumer.pipeline.HandlerCalls;
 import dev.tidings.internal.consumer.pipeline.HandlerRunner;
 import dev.tidings.internal.consumer.pipeline.Handlers;
 import dev.tidings.internal.monitoring.Listeners;
+import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.transaction.ConnectionLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +81,8 @@ final class ConsumerFactory {
                 .and(subscription.patternHandlings(), parts.format());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing(), subscription::whyStandBack);
-        var report = new AttemptReport(queue, parts.listeners(), environment);
+        var counts = parts.counts().of(queue);
+        var report = new AttemptReport(queue, parts.listeners(), counts, environment);
         var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);
         var joint = subscription.jointHandler();
         var batches = (once == null && joint == null) || subscription.batch() == 1
@@ -93,7 +95,7 @@ final class ConsumerFactory {
         var classifier = new FailureClassifier(
                 subscription.retryPolicy(), returns != null, repeated, gates.stopping(), environment);
         var failures = broadcast == null
-                ? new RetryingSink(sinkOf(subscription, returns), gates.stopping(), parts.listeners())
+                ? new RetryingSink(counting(sinkOf(subscription, returns), counts), gates.stopping(), parts.listeners())
                 : new RetryingSink(broadcast, gates.stopping(), Listeners.NONE); // there is no dead letter to report
 
         var processor = new MessageProcessor(
@@ -137,6 +139,13 @@ final class ConsumerFactory {
         var pause = new PauseGate(stopping, parts.pauses() != null);
         var rate = new RateGate(subscription.maxPerSecond(), stopping, parts.environment());
         return new Gates(stopping, pause, rate, breaker, isolation);
+    }
+
+    private static FailureSink counting(FailureSink sink, MessageCounts.OfQueue counts) {
+        return (message, failure) -> {
+            sink.store(message, failure);
+            if (failure.retryAfter() == null) counts.parked();
+        };
     }
 
     private FailureSink sinkOf(QueueSubscription subscription, @Nullable ReturnReader returns) {

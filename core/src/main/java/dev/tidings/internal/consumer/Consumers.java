@@ -12,6 +12,7 @@ import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.monitoring.Listeners;
+import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -83,6 +84,7 @@ public final class Consumers {
             @Nullable Pauses pauses,
             Limits limits,
             Listeners listeners,
+            MessageCounts counts,
             HandlerWatch watch,
             MessageTracing tracing,
             Environment environment) {}

@@ -80,8 +80,10 @@ final class QueueConsumer {
     ConsumerState state() {
         var breaker = subscription.circuitBreaker();
         var state = breaker == null ? null : breaker.state();
-        int busy = parts.gates().areShut() ? 0 : workers.busy(); // the threads only wait then
-        return new ConsumerState(subscription.queue(), busy, state, subscription.ageBudget(), held(), lastEmpty);
+        boolean isShut = parts.gates().areShut();
+        int busy = isShut ? 0 : workers.busy(); // the threads only wait then
+        return new ConsumerState(
+                subscription.queue(), busy, state, subscription.ageBudget(), held(), lastEmpty, isShut);
     }
 
     private List<HeldMessage> held() {

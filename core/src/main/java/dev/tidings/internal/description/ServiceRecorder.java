@@ -8,12 +8,14 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Records what a service consists of: at its start, when it first publishes a type, and every minute. A failure never
- * stops the service, because only operators read the record. Thread-safe.
+ * stops the service, because only operators read the record. Its task also runs the {@link TrendReporter}.
+ * Thread-safe.
  */
 public final class ServiceRecorder {
 
@@ -27,12 +29,14 @@ public final class ServiceRecorder {
     private final URI source;
     private final ServiceDescription description;
     private final PublishedTypes published;
+    private final Environment environment;
     private final BackgroundTask task;
+    private volatile @Nullable TrendReporter trends;
     private volatile int recordedTypes;
     private volatile boolean isFailing;
 
     // The start uses these, and then only the task.
-    private boolean isFresh;
+    private long dueAt;
     private boolean hasWarned;
 
     public ServiceRecorder(
@@ -45,6 +49,7 @@ public final class ServiceRecorder {
         this.source = source;
         this.description = description;
         this.published = published;
+        this.environment = environment;
         this.task = BackgroundTask.of(
                 "tidings-description", environment, new FailurePauses(AFTER_OUTAGE, RENEWAL), new Renewal());
     }
@@ -53,19 +58,21 @@ public final class ServiceRecorder {
      * Records before it returns, because the process may end at any moment after its start.
      *
      * @param isDatabaseUp if false, the start does not wait for the database again
+     * @param trends null if the store keeps none
      */
-    public void start(boolean isDatabaseUp) {
+    public void start(boolean isDatabaseUp, @Nullable TrendReporter trends) {
+        this.trends = trends;
         published.whenNew(task::wake);
         if (isDatabaseUp) record();
-        isFresh = isDatabaseUp && !isFailing;
+        dueAt = environment.nanoTime() + (isDatabaseUp && !isFailing ? RENEWAL.toNanos() : 0);
         task.start();
     }
 
-    /** Waits a second at most, and only for a type that was first published just now. */
+    /** Waits a second at most, for the last counts and for a type that was first published just now. */
     public void close() {
         task.stop();
         try {
-            if (hasNews()) task.awaitEnd(CLOSES_WITHIN);
+            if (hasNews() || (trends != null && !trends.isFailing())) task.awaitEnd(CLOSES_WITHIN);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -79,14 +86,19 @@ public final class ServiceRecorder {
 
         @Override
         public Duration run() {
-            if (!isFresh) return record();
-            isFresh = false;
-            return RENEWAL;
+            var untilRecord = Duration.ofNanos(dueAt - environment.nanoTime());
+            if (hasNews() || !untilRecord.isPositive()) {
+                untilRecord = record();
+                dueAt = environment.nanoTime() + untilRecord.toNanos();
+            }
+            var untilReport = trends == null ? untilRecord : trends.run();
+            return untilReport.compareTo(untilRecord) < 0 ? untilReport : untilRecord;
         }
 
         @Override
         public void end(boolean interrupted) {
             if (hasNews()) record();
+            if (trends != null) trends.end();
         }
     }
 

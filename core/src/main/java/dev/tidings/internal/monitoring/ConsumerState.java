@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param circuitBreaker null if it has none
  * @param ageBudget how long a message may wait until it takes effect; null if there is no limit
  * @param held the deliveries that run or wait for a thread
+ * @param isShut whether its gates are shut, so that it fetches nothing
  */
 public record ConsumerState(
         String queue,
@@ -19,7 +20,8 @@ public record ConsumerState(
         CircuitBreaker.@Nullable State circuitBreaker,
         @Nullable Duration ageBudget,
         List<HeldMessage> held,
-        LastEmpty lastEmpty) {
+        LastEmpty lastEmpty,
+        boolean isShut) {
 
     /** Returns how long the oldest delivery has waited; zero if there is none, or if none has a known age. */
     public Duration longestWait(Instant now) {

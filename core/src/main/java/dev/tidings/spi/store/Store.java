@@ -104,6 +104,14 @@ public interface Store {
     }
 
     /**
+     * Returns the record of instances and their counts. It needs {@link #serviceRecords()} too. Default null:
+     * the store keeps none.
+     */
+    default @Nullable TrendRecords trends() {
+        return null;
+    }
+
+    /**
      * Returns the troubles of the stored work. Default null: health and metrics then know only those of
      * {@link #attention()}, and instances note nothing.
      */

@@ -135,9 +135,11 @@ class ContextTest {
                         "recurrence",
                         "saga_wait_step",
                         "service_binding",
+                        "service_instance",
                         "service_publication",
                         "service_queue",
-                        "service_saga_step"));
+                        "service_saga_step",
+                        "service_trend"));
     }
 
     static class TwoDatabases {

@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer.pipeline;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.internal.monitoring.Listeners;
+import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.monitoring.EndedAttempt;
@@ -15,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the outcome of each attempt and tells the listeners. Dead letters are logged where they are stored. Thread-safe.
+ * Logs and counts the outcome of each attempt, and tells the listeners. Dead letters are logged where they are
+ * stored. Thread-safe.
  */
 public final class AttemptReport {
 
@@ -23,11 +25,13 @@ public final class AttemptReport {
 
     private final String queue;
     private final Listeners listeners;
+    private final MessageCounts.OfQueue counts;
     private final Environment environment;
 
-    public AttemptReport(String queue, Listeners listeners, Environment environment) {
+    public AttemptReport(String queue, Listeners listeners, MessageCounts.OfQueue counts, Environment environment) {
         this.queue = queue;
         this.listeners = listeners;
+        this.counts = counts;
         this.environment = environment;
     }
 
@@ -47,6 +51,7 @@ public final class AttemptReport {
 
     public void ended(Attempt attempt, AttemptOutcome outcome, long began) {
         write(attempt, outcome);
+        count(outcome);
         if (!listeners.isActive()) return;
         switch (outcome) {
             case AttemptOutcome.Done(var result) -> tell(attempt, result, null, began);
@@ -60,9 +65,16 @@ public final class AttemptReport {
     /** Reports messages that were handled in one transaction. */
     public void handledTogether(List<? extends Message<?>> messages, long began) {
         log.debug("handled batch, queue={} messages={}", queue, messages.size());
+        counts.handled(messages.size());
         if (!listeners.isActive() || messages.isEmpty()) return;
         var each = Duration.ofNanos((environment.nanoTime() - began) / messages.size());
         for (var message : messages) listeners.attempted(new Ended(queue, message, 1, Result.HANDLED, null, each));
+    }
+
+    private void count(AttemptOutcome outcome) {
+        if (outcome instanceof AttemptOutcome.Done(var result) && result == Result.HANDLED) counts.handled(1);
+        else if (outcome instanceof AttemptOutcome.Failed || outcome instanceof AttemptOutcome.RetryNow)
+            counts.failed();
     }
 
     private void tell(Attempt attempt, Result result, @Nullable String error, long began) {

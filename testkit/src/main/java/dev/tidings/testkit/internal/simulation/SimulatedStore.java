@@ -20,6 +20,7 @@ import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.Schedule;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.TrendRecords;
 import dev.tidings.spi.store.TroubleRecords;
 import dev.tidings.spi.store.Unhandled;
 import dev.tidings.spi.store.UnhandledMessages;
@@ -169,6 +170,12 @@ public final class SimulatedStore extends ForwardingStore {
     /** Returns null: no engine reads the record, and its calls would only change the run of each seed. */
     @Override
     public @Nullable ServiceRecords serviceRecords() {
+        return null;
+    }
+
+    /** Returns null, for the same reason. */
+    @Override
+    public @Nullable TrendRecords trends() {
         return null;
     }
 
