@@ -46,7 +46,7 @@ class OverviewTest {
                         "events/projection?service=orders&name=summary",
                         "failed?service=orders&queue=mails.queue&type=order.placed&reason=attempts-exhausted&exception=%3Cb%3EBoom%3C%2Fb%3E");
         assertThat(page.select("#findings").text())
-                .contains("the latest because: the refund was refused", "<b>Boom</b>")
+                .contains("1 saga is stuck. The latest reason is “the refund was refused”.", "<b>Boom</b>")
                 .doesNotContain("--schema");
         assertThat(page.select("#service-orders td").eachText())
                 .containsExactly("2 problems 1 warning", "unknown", "0", "0", "3 oldest 17 min", "1 1 stuck");
@@ -98,6 +98,20 @@ class OverviewTest {
             console.pass(Duration.ofMinutes(1));
             return !settled(console.viewer(), "").select("#service-billing").isEmpty();
         });
+    }
+
+    @Test
+    void long_reasons_are_shortened_and_each_finding_is_a_sentence(TestConsole console) {
+        Rows.of(console, ORDERS).stuckSaga("checkout").parkedStream("summary");
+        console.database().execute("""
+            insert into orders.subscription_pause values ('mails.queue', repeat('x', 600));
+            update orders.event_parked set why = repeat('x', 600);
+            update orders.saga set progress = progress || jsonb_build_object('stuck_reason', repeat('x', 600))""");
+
+        assertThat(settled(console.viewer(), "").select(".finding-what").eachText())
+                .hasSize(3)
+                .allSatisfy(text ->
+                        assertThat(text).hasSizeLessThan(250).endsWith("…”.").doesNotContain(":", ";"));
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record Finding(Severity severity, String code, String about, String what, String remedy, Origin origin) {
 
     public Finding(Severity severity, String code, String about, String what, String remedy) {
-        this(severity, code, about, what, remedy, new Origin(null, "", "", Map.of()));
+        this(severity, code, about, what, remedy, new Origin(null, "", "", Map.of(), ""));
     }
 
     /** The urgency of a finding. */
@@ -34,8 +34,10 @@ public record Finding(Severity severity, String code, String about, String what,
      * The place of a finding in the catalogue and the console.
      *
      * @param filter further query parameters of the page
+     * @param sentences the text for the console; empty if {@code what} reads as a sentence
      */
-    public record Origin(@Nullable TroubleKind kind, String service, String subject, Map<String, String> filter) {}
+    public record Origin(
+            @Nullable TroubleKind kind, String service, String subject, Map<String, String> filter, String sentences) {}
 
     static Finding note(String code, String about, String what) {
         return new Finding(Severity.NOTE, code, about, what, "");
@@ -59,11 +61,11 @@ public record Finding(Severity severity, String code, String about, String what,
     }
 
     Finding from(@Nullable TroubleKind kind, String subject) {
-        return with(new Origin(kind, service(), subject, origin.filter()));
+        return with(new Origin(kind, service(), subject, origin.filter(), origin.sentences()));
     }
 
     Finding in(String service) {
-        return with(new Origin(kind(), service, subject(), origin.filter()));
+        return with(new Origin(kind(), service, subject(), origin.filter(), origin.sentences()));
     }
 
     /** Narrows the page to this value, if there is one. */
@@ -71,7 +73,12 @@ public record Finding(Severity severity, String code, String about, String what,
         if (value == null) return this;
         var filter = new LinkedHashMap<>(origin.filter());
         filter.put(parameter, value);
-        return with(new Origin(kind(), service(), subject(), Collections.unmodifiableMap(filter)));
+        return with(new Origin(kind(), service(), subject(), Collections.unmodifiableMap(filter), origin.sentences()));
+    }
+
+    /** Adds the console's text. It leaves out the ids that only a command needs. */
+    Finding saying(String sentences) {
+        return with(new Origin(kind(), service(), subject(), origin.filter(), sentences));
     }
 
     /** Lowers the severity, because no work waits yet. */

@@ -1,6 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.text.Sentences;
 import dev.tidings.spi.store.OutboxView.HeldBack;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,15 +31,18 @@ final class HeldRows implements Check {
 
     private Finding held(HeldBack held, long all) {
         return Finding.of(
-                TroubleKind.ROWS_HELD,
-                held.type(),
-                about(),
-                "rows of " + held.type() + " held back: " + tables.count(held.rows(), all) + ", because: "
-                        + held.reason(),
-                held.reason().startsWith("behind")
-                        ? "They follow earlier rows that are held. See the finding about those."
-                        : cure(held.reason())
-                                + " The relay retries them; later rows of the same subjects wait until then.");
+                        TroubleKind.ROWS_HELD,
+                        held.type(),
+                        about(),
+                        "rows of " + held.type() + " held back: " + tables.count(held.rows(), all) + ", because: "
+                                + held.reason(),
+                        held.reason().startsWith("behind")
+                                ? "They follow earlier rows that are held. See the finding about those."
+                                : cure(held.reason())
+                                        + " The relay retries them; later rows of the same subjects wait until then.")
+                .saying("The outbox holds back "
+                        + Sentences.count(tables.count(held.rows(), all), "message", "messages") + " of the type "
+                        + held.type() + ". The reason is " + Sentences.quoted(held.reason()) + ".");
     }
 
     /** Returns the remedy for a reason. If the broker refused the rows, the reason begins with its own words. */
@@ -56,14 +60,17 @@ final class HeldRows implements Check {
         var table = tables.schema() + ".outbox";
         var those = " where given_up_at is not null and type = '" + rows.type().replace("'", "''") + "'";
         return Finding.of(
-                TroubleKind.ROWS_GIVEN_UP,
-                rows.type(),
-                about(),
-                "rows of " + rows.type() + " that the relay does not try again: " + tables.count(rows.rows(), all)
-                        + ", " + rows.reason(),
-                "No other rows wait for them. If nobody needs them, delete them: delete from "
-                        + table
-                        + those + "; otherwise, once their queue exists, send them again: update " + table
-                        + " set given_up_at = null, held_until = now()" + those + ";");
+                        TroubleKind.ROWS_GIVEN_UP,
+                        rows.type(),
+                        about(),
+                        "rows of " + rows.type() + " that the relay does not try again: "
+                                + tables.count(rows.rows(), all) + ", " + rows.reason(),
+                        "No other rows wait for them. If nobody needs them, delete them: delete from "
+                                + table
+                                + those + "; otherwise, once their queue exists, send them again: update " + table
+                                + " set given_up_at = null, held_until = now()" + those + ";")
+                .saying("The relay has given up "
+                        + Sentences.count(tables.count(rows.rows(), all), "message", "messages") + " of the type "
+                        + rows.type() + ". The reason is " + Sentences.quoted(rows.reason()) + ".");
     }
 }

@@ -3,6 +3,7 @@ package dev.tidings.operations.doctor;
 import dev.tidings.Trouble;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Ages;
+import dev.tidings.operations.text.Sentences;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,21 @@ final class InstanceFindings {
         var name = trouble.name();
         var words = words(kind, trouble);
         if (words == null) return unknown(trouble, service);
-        return Finding.of(kind, name, words.isOfQueue() ? "queue " + name : service, words.what(), words.remedy());
+        return Finding.of(kind, name, words.isOfQueue() ? "queue " + name : service, words.what(), words.remedy())
+                .saying(sentences(kind, trouble, words));
+    }
+
+    private static String sentences(TroubleKind kind, Trouble trouble, Words words) {
+        var reason = " The reason is " + Sentences.quoted(trouble.reason()) + ".";
+        return switch (kind) {
+            case HANDLERS_STUCK ->
+                Sentences.count(trouble.count(), "handler") + " of " + trouble.name() + " did not return.";
+            case TICK_FAILS -> "The recurring message " + trouble.name() + " is not published." + reason;
+            case BROKER_REFUSES -> "The broker refuses " + trouble.name() + "." + reason;
+            case BROKER_BLOCKED -> "The broker takes no messages." + reason;
+            case BROKER_DISCONNECTED -> "The service is not connected to the broker." + reason;
+            default -> words.what() + ".";
+        };
     }
 
     private record Words(boolean isOfQueue, String what, String remedy) {}

@@ -36,8 +36,15 @@ record InstanceNotes(Tables tables) implements Check {
                 row.getString("reason"));
         var told = InstanceFindings.of(trouble, "service " + tables.schema());
         long others = row.getLong("instances") - 1;
-        var where = " (instance " + row.getString("instance") + (others == 0 ? "" : " and " + others + " more") + ")";
+        var where = "instance " + row.getString("instance") + (others == 0 ? "" : " and " + others + " more");
+        var sentences = told.origin().sentences();
         return new Finding(
-                told.severity(), told.code(), told.about(), told.what() + where, told.remedy(), told.origin());
+                        told.severity(),
+                        told.code(),
+                        told.about(),
+                        told.what() + " (" + where + ")",
+                        told.remedy(),
+                        told.origin())
+                .saying(sentences.isEmpty() ? "" : sentences + " This affects " + where + ".");
     }
 }

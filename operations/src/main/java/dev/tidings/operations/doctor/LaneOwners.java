@@ -1,6 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.text.Sentences;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,6 +37,7 @@ final class LaneOwners implements Check {
                                     + lanes.stream().map(String::valueOf).collect(Collectors.joining(", "))
                                     + "; instances that relay: " + relays,
                             "These instances take them within seconds. Check again. If it remains, see the services' logs.")
+                    .saying("No instance owns " + Sentences.count(lanes.size(), "lane") + " of the outbox.")
                     .asWarning());
         var remedy = "Start a service of this schema. Its messages stay in the outbox until one runs.";
         var nobody = "no instance relays";
@@ -43,7 +45,12 @@ final class LaneOwners implements Check {
         return List.of(
                 pending > 0
                         ? ownerless(nobody + "; waiting rows: " + tables.count(pending), remedy)
-                        : ownerless(nobody + "; no waiting rows", remedy).asWarning());
+                                .saying("No instance relays, so "
+                                        + Sentences.count(tables.count(pending), "message waits", "messages wait")
+                                        + " in the outbox.")
+                        : ownerless(nobody + "; no waiting rows", remedy)
+                                .saying("No instance relays. The outbox is empty.")
+                                .asWarning());
     }
 
     private Finding ownerless(String what, String remedy) {

@@ -2,6 +2,7 @@ package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Ages;
+import dev.tidings.operations.text.Sentences;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -34,11 +35,14 @@ final class OutboxAge implements Check {
                 oldest.compareTo(maxAge) <= 0
                         ? Finding.note(CODE, about(), what)
                         : Finding.of(
-                                TroubleKind.OUTBOX_OLD,
-                                "",
-                                about(),
-                                what,
-                                "Check that a service of this schema runs, and that the broker accepts its messages."
-                                        + " See also the findings about held rows and lanes."));
+                                        TroubleKind.OUTBOX_OLD,
+                                        "",
+                                        about(),
+                                        what,
+                                        "Check that a service of this schema runs, and that the broker accepts its messages."
+                                                + " See also the findings about held rows and lanes.")
+                                .saying(Sentences.count(
+                                                tables.count(outbox.pending()), "message waits", "messages wait")
+                                        + " in the outbox, the oldest for " + Ages.text(oldest) + "."));
     }
 }

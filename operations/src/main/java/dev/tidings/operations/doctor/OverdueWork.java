@@ -4,6 +4,7 @@ import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.doctor.Tables.Found;
 import dev.tidings.operations.saga.OverdueWaits;
 import dev.tidings.operations.text.Ages;
+import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 final class OverdueWork implements Check {
 
     private static final String FAILING = """
-        select id || ' (' || coalesce(failure, '') || ')'
+        select id, coalesce(failure, '')
           from (select id, failure, failed_at from {schema}.saga where failures >= 3 and name = ? limit ?) s
          order by failed_at desc limit 1""";
 
@@ -79,63 +80,89 @@ final class OverdueWork implements Check {
         if (found.isEmpty()) return List.of();
         var longest = Collections.max(found.stream().map(Found::age).toList());
         return List.of(Finding.of(
-                kind,
-                found.size() == 1 ? found.getFirst().name() : "",
-                about,
-                "due for more than a minute, but not processed: " + tables.countFound(Tables.sum(found))
-                        + ", the oldest for " + Ages.text(longest),
-                remedy));
+                        kind,
+                        found.size() == 1 ? found.getFirst().name() : "",
+                        about,
+                        "due for more than a minute, but not processed: " + tables.countFound(Tables.sum(found))
+                                + ", the oldest for " + Ages.text(longest),
+                        remedy)
+                .saying(Sentences.count(tables.countFound(Tables.sum(found)), "timer is overdue", "timers are overdue")
+                        + ", the oldest for " + Ages.text(longest) + "."));
     }
 
+    private record Failing(String id, String error) {}
+
     private Finding failing(Found saga, long all) throws SQLException {
-        var latest = tables.service().query(FAILING, row -> row.getString(1), saga.name(), tables.bound());
+        var latest = tables.service()
+                .query(FAILING, row -> new Failing(row.getString(1), row.getString(2)), saga.name(), tables.bound());
         return Finding.of(
-                TroubleKind.SAGAS_FAILING,
-                saga.name(),
-                "saga " + saga.name(),
-                "cannot continue in spite of retries: " + tables.countFound(saga.count(), all)
-                        + (latest.isEmpty() ? "" : "; the latest: " + latest.getFirst()),
-                "Fix the reason: an error in a local step, or a state that needs a newer version of the service."
-                        + " Tidings retries at least every eleven minutes. To retry one now, run"
-                        + " " + Tool.COMMAND + " saga retry ID --because TEXT --schema " + tables.schema());
+                        TroubleKind.SAGAS_FAILING,
+                        saga.name(),
+                        "saga " + saga.name(),
+                        "cannot continue in spite of retries: " + tables.countFound(saga.count(), all)
+                                + (latest.isEmpty()
+                                        ? ""
+                                        : "; the latest: " + latest.getFirst().id() + " ("
+                                                + latest.getFirst().error() + ")"),
+                        "Fix the reason: an error in a local step, or a state that needs a newer version of the service."
+                                + " Tidings retries at least every eleven minutes. To retry one now, run"
+                                + " " + Tool.COMMAND + " saga retry ID --because TEXT --schema " + tables.schema())
+                .saying(Sentences.count(tables.countFound(saga.count(), all), "saga", "sagas")
+                        + " cannot continue in spite of retries."
+                        + (latest.isEmpty()
+                                ? ""
+                                : " The latest error is "
+                                        + Sentences.quoted(latest.getFirst().error()) + "."));
     }
 
     private Finding waiting(Found saga, long all) throws SQLException {
         var first = OverdueWaits.first(tables.service(), saga.name(), 1);
         return Finding.of(
-                TroubleKind.WAITS_OVERDUE,
-                saga.name(),
-                "saga " + saga.name(),
-                "still waiting although the time is up: " + tables.countFound(saga.count(), all) + ", the oldest for "
-                        + Ages.text(saga.age())
-                        + (first.isEmpty()
-                                ? ""
-                                : "; for example " + first.getFirst().id()),
-                "Check whether saga." + saga.name() + ".events or the saga's queue for replies is paused or slow, and"
-                        + " replay their dead letters. To send a discarded timeout again, run " + Tool.COMMAND
-                        + " saga retry ID --because TEXT --schema " + tables.schema());
+                        TroubleKind.WAITS_OVERDUE,
+                        saga.name(),
+                        "saga " + saga.name(),
+                        "still waiting although the time is up: " + tables.countFound(saga.count(), all)
+                                + ", the oldest for "
+                                + Ages.text(saga.age())
+                                + (first.isEmpty()
+                                        ? ""
+                                        : "; for example " + first.getFirst().id()),
+                        "Check whether saga." + saga.name()
+                                + ".events or the saga's queue for replies is paused or slow, and"
+                                + " replay their dead letters. To send a discarded timeout again, run " + Tool.COMMAND
+                                + " saga retry ID --because TEXT --schema " + tables.schema())
+                .saying(Sentences.count(tables.countFound(saga.count(), all), "wait is overdue", "waits are overdue")
+                        + ", the oldest for " + Ages.text(saga.age()) + ".");
     }
 
     private Finding blocked(Found queue) {
         return Finding.of(
-                TroubleKind.SUBJECTS_BLOCKED,
-                queue.name(),
-                "queue " + queue.name(),
-                "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
-                        + tables.countFound(queue.count()),
-                "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
-                        + " dlq list --schema " + tables.schema() + " --queue " + queue.name() + " lists them.");
+                        TroubleKind.SUBJECTS_BLOCKED,
+                        queue.name(),
+                        "queue " + queue.name(),
+                        "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
+                                + tables.countFound(queue.count()),
+                        "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
+                                + " dlq list --schema " + tables.schema() + " --queue " + queue.name() + " lists them.")
+                .saying("Dead letters block " + Sentences.count(queue.subjects(), "subject") + ", so "
+                        + Sentences.count(
+                                tables.countFound(queue.count()), "later message waits", "later messages wait")
+                        + ".");
     }
 
     private Finding late(Found queue) {
         return Finding.of(
-                TroubleKind.SUBJECTS_LATE,
-                queue.name(),
-                "queue " + queue.name(),
-                "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
-                        + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
-                "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema() + " --queue "
-                        + queue.name() + ". retries list shows the failures.");
+                        TroubleKind.SUBJECTS_LATE,
+                        queue.name(),
+                        "queue " + queue.name(),
+                        "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
+                                + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
+                        "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema()
+                                + " --queue " + queue.name() + ". retries list shows the failures.")
+                .saying("Retries block " + Sentences.count(queue.subjects(), "subject") + ", so "
+                        + Sentences.count(
+                                tables.countFound(queue.count()), "later message waits", "later messages wait")
+                        + ", the oldest for " + Ages.text(queue.age()) + ".");
     }
 
     private Finding tick(Found recurring) {

@@ -1,6 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
 import java.sql.SQLException;
 import java.util.List;
@@ -17,12 +18,14 @@ record PausedQueues(Tables tables) implements Check {
     public List<Finding> look() throws SQLException {
         return tables.troubles(TroubleKind.QUEUE_PAUSED).stream()
                 .map(pause -> Finding.of(
-                        TroubleKind.QUEUE_PAUSED,
-                        pause.name(),
-                        "queue " + pause.name(),
-                        "is paused, so its messages wait: " + pause.why(),
-                        "When the reason is gone, run " + Tool.COMMAND + " subscriptions resume " + pause.name()
-                                + " --schema " + tables.schema()))
+                                TroubleKind.QUEUE_PAUSED,
+                                pause.name(),
+                                "queue " + pause.name(),
+                                "is paused, so its messages wait: " + pause.why(),
+                                "When the reason is gone, run " + Tool.COMMAND + " subscriptions resume " + pause.name()
+                                        + " --schema " + tables.schema())
+                        .saying("Its messages wait. The reason for the pause is " + Sentences.quoted(pause.why())
+                                + "."))
                 .toList();
     }
 }

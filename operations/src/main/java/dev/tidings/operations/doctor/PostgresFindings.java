@@ -3,6 +3,7 @@ package dev.tidings.operations.doctor;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.flow.Depth;
 import dev.tidings.operations.text.Ages;
+import dev.tidings.operations.text.Sentences;
 import java.util.List;
 
 /** The words for the state of queues in PostgreSQL. */
@@ -28,26 +29,29 @@ final class PostgresFindings {
     private static Finding unconsumed(String schema, QueueSchema.Queue queue) {
         boolean isEmpty = queue.depth().ready() == 0;
         var finding = Finding.of(
-                TroubleKind.QUEUE_UNCONSUMED,
-                queue.name(),
-                "queue " + queue.name(),
-                "no consumer; " + (isEmpty ? "the queue is empty" : "waiting messages: " + count(queue.depth()))
-                        + (queue.bindings().isEmpty() ? "" : "; bound to " + queue.bindings()),
-                "Start the service that subscribes. It does not consume during a pause, or while its circuit breaker is"
-                        + " open or its database is down. If no service needs the queue any more, delete it with its messages: "
-                        + drop(schema, queue.name()));
+                        TroubleKind.QUEUE_UNCONSUMED,
+                        queue.name(),
+                        "queue " + queue.name(),
+                        "no consumer; " + (isEmpty ? "the queue is empty" : "waiting messages: " + count(queue.depth()))
+                                + (queue.bindings().isEmpty() ? "" : "; bound to " + queue.bindings()),
+                        "Start the service that subscribes. It does not consume during a pause, or while its circuit breaker is"
+                                + " open or its database is down. If no service needs the queue any more, delete it with its messages: "
+                                + drop(schema, queue.name()))
+                .saying(QueueConsumers.withoutConsumer(queue.depth().ready()));
         return isEmpty ? finding.asWarning() : finding;
     }
 
     static List<Finding> ofDeadLetters(String schema, QueueSchema.Queue queue, WatchedQueue owner) {
         if (queue.depth().ready() == 0) return List.of();
         return List.of(Finding.of(
-                TroubleKind.BROKER_DEAD_LETTERS,
-                owner.name(),
-                "queue " + queue.name(),
-                "has dead letters: " + count(queue.depth()),
-                "Their properties in the table " + schema + ".message say why. Fix the cause, and publish them again."
-                        + " Then stop the subscriber, and delete them: " + drop(schema, queue.name())));
+                        TroubleKind.BROKER_DEAD_LETTERS,
+                        owner.name(),
+                        "queue " + queue.name(),
+                        "has dead letters: " + count(queue.depth()),
+                        "Their properties in the table " + schema
+                                + ".message say why. Fix the cause, and publish them again."
+                                + " Then stop the subscriber, and delete them: " + drop(schema, queue.name()))
+                .saying("It has " + Sentences.count(queue.depth().ready(), "dead letter") + "."));
     }
 
     static Finding missing(WatchedQueue queue) {

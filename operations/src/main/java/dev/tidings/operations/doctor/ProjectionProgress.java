@@ -7,6 +7,7 @@ import static dev.tidings.internal.trouble.TroubleKind.PROJECTION_STOPPED;
 
 import dev.tidings.operations.doctor.Tables.Found;
 import dev.tidings.operations.text.Ages;
+import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -40,23 +41,27 @@ record ProjectionProgress(Tables tables) implements Check {
     private Finding parked(Found projection) throws SQLException {
         var one = tables.service().query(ONE_PARKED, row -> row.getString(1), projection.name());
         return Finding.of(
-                PROJECTION_PARKED,
-                projection.name(),
-                "projection " + projection.name(),
-                "parked streams, whose read model is stale: " + tables.countFound(projection.count())
-                        + (one.isEmpty() ? "" : "; the first: " + one.getFirst()),
-                "Fix the handler, then run " + command("events retry " + projection.name() + " STREAM")
-                        + " for each stream. events projections lists them.");
+                        PROJECTION_PARKED,
+                        projection.name(),
+                        "projection " + projection.name(),
+                        "parked streams, whose read model is stale: " + tables.countFound(projection.count())
+                                + (one.isEmpty() ? "" : "; the first: " + one.getFirst()),
+                        "Fix the handler, then run " + command("events retry " + projection.name() + " STREAM")
+                                + " for each stream. events projections lists them.")
+                .saying("The read model is stale for "
+                        + Sentences.count(tables.countFound(projection.count()), "parked stream", "parked streams")
+                        + "." + (one.isEmpty() ? "" : " The first is " + Sentences.quoted(one.getFirst()) + "."));
     }
 
     private Finding behind(Found projection) {
         return Finding.of(
-                PROJECTION_BEHIND,
-                projection.name(),
-                "projection " + projection.name(),
-                "is behind; " + waiting(projection),
-                "Start the service that runs it. If it runs, search its log for \"handler stuck\" and for errors of this"
-                        + " projection. " + command("events projections") + " shows whether it advances.");
+                        PROJECTION_BEHIND,
+                        projection.name(),
+                        "projection " + projection.name(),
+                        "is behind; " + waiting(projection),
+                        "Start the service that runs it. If it runs, search its log for \"handler stuck\" and for errors of this"
+                                + " projection. " + command("events projections") + " shows whether it advances.")
+                .saying(waitingSentence(projection));
     }
 
     private Finding stopped(Found projection) {
@@ -72,20 +77,29 @@ record ProjectionProgress(Tables tables) implements Check {
     private Finding heldBack(Found events) {
         var open = tables.store().events().openAppend();
         return Finding.of(
-                APPEND_OPEN,
-                "",
-                "events of " + tables.schema(),
-                "a transaction has appended events and is still open, so all projections wait; " + waiting(events),
-                open == null
-                        ? "The transaction has just ended. Check again."
-                        : "End the transaction of process " + open.process() + " (" + open.application()
-                                + "). To roll it back: select pg_terminate_backend(" + open.process() + ");");
+                        APPEND_OPEN,
+                        "",
+                        "events of " + tables.schema(),
+                        "a transaction has appended events and is still open, so all projections wait; "
+                                + waiting(events),
+                        open == null
+                                ? "The transaction has just ended. Check again."
+                                : "End the transaction of process " + open.process() + " (" + open.application()
+                                        + "). To roll it back: select pg_terminate_backend(" + open.process() + ");")
+                .saying("A transaction has appended events and is still open, so " + waitingSentence(events));
     }
 
     private String waiting(Found events) {
-        return "waiting events: "
-                + (events.count() < MOST_EVENTS ? tables.countFound(events.count()) : "at least " + MOST_EVENTS)
-                + ", the oldest for " + Ages.text(events.age());
+        return "waiting events: " + count(events) + ", the oldest for " + Ages.text(events.age());
+    }
+
+    private String waitingSentence(Found events) {
+        return Sentences.count(count(events), "event waits", "events wait") + ", the oldest for "
+                + Ages.text(events.age()) + ".";
+    }
+
+    private String count(Found events) {
+        return events.count() < MOST_EVENTS ? tables.countFound(events.count()) : "at least " + MOST_EVENTS;
     }
 
     private String command(String words) {

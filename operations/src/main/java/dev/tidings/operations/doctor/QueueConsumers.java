@@ -2,6 +2,7 @@ package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.doctor.QueueProbe.Answer;
+import dev.tidings.operations.text.Sentences;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -34,7 +35,15 @@ final class QueueConsumers implements Check {
         return List.of(
                 there.ready() > 0
                         ? unconsumed("no consumer; waiting messages: " + there.ready(), remedy)
-                        : unconsumed("no consumer; the queue is empty", remedy).asWarning());
+                                .saying(withoutConsumer(there.ready()))
+                        : unconsumed("no consumer; the queue is empty", remedy)
+                                .saying(withoutConsumer(0))
+                                .asWarning());
+    }
+
+    static String withoutConsumer(long waiting) {
+        return "The queue has no consumer. It "
+                + (waiting == 0 ? "is empty" : "holds " + Sentences.count(waiting, "message")) + ".";
     }
 
     private Finding unconsumed(String what, String remedy) {

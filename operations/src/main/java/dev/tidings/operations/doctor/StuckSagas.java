@@ -1,6 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaFilter;
@@ -37,17 +38,22 @@ final class StuckSagas implements Check {
 
     private Finding stuck(Tables.Found saga) {
         var latest = tables.store().sagas().list(new SagaFilter(saga.name(), SagaStatus.STUCK), NAMED);
+        var count = (saga.count() < Attention.BOUND ? "" : "at least ") + Math.min(saga.count(), Attention.BOUND);
         return Finding.of(
-                TroubleKind.SAGAS_STUCK,
-                saga.name(),
-                "saga " + saga.name(),
-                "stuck: " + (saga.count() < Attention.BOUND ? "" : "at least ")
-                        + Math.min(saga.count(), Attention.BOUND) + "; the latest: "
-                        + latest.stream()
-                                .map(each -> each.id() + " (" + each.reason() + ")")
-                                .collect(Collectors.joining(", ")),
-                "Fix the reason, then run " + Tool.COMMAND + " saga resume ID --because TEXT --schema "
-                        + tables.schema()
-                        + " for each. Or do the step by hand, and run saga skip ID --because TEXT. saga list --status STUCK lists all.");
+                        TroubleKind.SAGAS_STUCK,
+                        saga.name(),
+                        "saga " + saga.name(),
+                        "stuck: " + count + "; the latest: "
+                                + latest.stream()
+                                        .map(each -> each.id() + " (" + each.reason() + ")")
+                                        .collect(Collectors.joining(", ")),
+                        "Fix the reason, then run " + Tool.COMMAND + " saga resume ID --because TEXT --schema "
+                                + tables.schema()
+                                + " for each. Or do the step by hand, and run saga skip ID --because TEXT. saga list --status STUCK lists all.")
+                .saying(Sentences.count(count, "saga is", "sagas are") + " stuck."
+                        + (latest.isEmpty()
+                                ? ""
+                                : " The latest reason is "
+                                        + Sentences.quoted(latest.getFirst().reason()) + "."));
     }
 }
