@@ -17,6 +17,7 @@
   </form>
   <nav class="pages" aria-label="Pages">
     @template.ui.navLink(view = view, section = "", text = "Overview")
+    @template.ui.navLink(view = view, section = "trends", text = "Trends")
     @template.ui.navLink(view = view, section = "flow", text = "Flow")
     @template.ui.navLink(view = view, section = "failed", text = "Failed", rest = " messages")
     @template.ui.navLink(view = view, section = "message", text = "Message")

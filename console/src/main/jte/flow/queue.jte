@@ -41,6 +41,9 @@
         <ol class="findings flush">@for(var finding : findings)@template.overview.finding(finding = finding, linked = !String.valueOf(Remedy.of(finding).href()).startsWith("flow/queue"))@endfor</ol>
       `)
     @endif
+    @for(var trend : model.trends().comparison().services())
+      @template.ui.card(id = "trend", title = "The last " + trend.series().period().word(), hint = "In a shaded area, the figure is unknown.", actions = @`<a class="button small quiet" href="${view.link("trends", "service", service, "queue", name)}">See the trends @template.ui.icon(name = "right")</a>`, content = @`@template.trends.charts(trend = trend)`)
+    @endfor
     @template.ui.card(id = "types", title = "What it gets", content = @`
       @if(queue.queue().bindings().isEmpty())
         <p class="muted">Unknown. A service records the types of its queues at its start, unless it is of an earlier release.</p>

@@ -1,3 +1,4 @@
+@import dev.tidings.console.overview.Gist
 @import dev.tidings.console.overview.Overview
 @import dev.tidings.console.web.View
 @param View view
@@ -17,7 +18,7 @@
             <span class="finding-icon">@template.ui.icon(name = "error")<span class="unseen">error</span></span>
             <div class="finding-text">
               <div class="finding-head"><h3>Cannot check ${outage.about()}</h3></div>
-              <p class="finding-what">${outage.reason()}</p>
+              <p class="finding-what">${Gist.sentence(outage.reason())}</p>
               <p class="finding-remedy">${outage.remedy()}</p>
             </div>
           </li>
@@ -35,6 +36,7 @@
       </ol>
     @endif
   </section>
+  @if(!sample.flow().services().isEmpty())@template.overview.news(view = view, comparison = sample.lastHour())@endif
   @if(!sample.flow().services().isEmpty())@template.overview.services(view = view, model = model)@endif
   !{var unrecorded = model.unrecorded();}
   <details id="unchecked" class="unchecked" open="${!sample.hasBroker() || !unrecorded.isEmpty()}">

@@ -10,6 +10,7 @@ import dev.tidings.cli.explain.ExplainCommand;
 import dev.tidings.cli.explain.FindCommand;
 import dev.tidings.cli.saga.SagaCommand;
 import dev.tidings.cli.subscription.SubscriptionsCommand;
+import dev.tidings.cli.trend.TrendsCommand;
 import dev.tidings.cli.unhandled.DeadLetterCommand;
 import dev.tidings.cli.unhandled.RetriesCommand;
 import dev.tidings.contracts.ContractException;
@@ -84,6 +85,7 @@ public final class Launcher {
                 .addSubcommand(new DoctorCommand(environment, InstantSource.system()))
                 .addSubcommand(new ConsoleCommand(environment))
                 .addSubcommand(new FindCommand(environment))
+                .addSubcommand(new TrendsCommand(environment))
                 .addSubcommand(new ExplainCommand(environment, InstantSource.system()))
                 .addSubcommand(DeadLetterCommand.commandLine(environment))
                 .addSubcommand(RetriesCommand.commandLine(environment))

@@ -9,6 +9,7 @@ import dev.tidings.console.message.MessageRoutes;
 import dev.tidings.console.overview.OverviewRoutes;
 import dev.tidings.console.sagas.SagaRoutes;
 import dev.tidings.console.sample.MenuCounts;
+import dev.tidings.console.trends.TrendRoutes;
 import dev.tidings.console.web.Context;
 import dev.tidings.console.web.Request;
 import dev.tidings.console.web.Response;
@@ -22,7 +23,7 @@ import java.util.List;
 public final class Console implements AutoCloseable {
 
     private static final List<String> STYLESHEETS =
-            List.of("overview", "flow", "failed", "message", "sagas", "events", "contracts", "activity");
+            List.of("overview", "flow", "trends", "failed", "message", "sagas", "events", "contracts", "activity");
 
     private final Context context;
     private final Site site;
@@ -42,6 +43,7 @@ public final class Console implements AutoCloseable {
         try {
             OverviewRoutes.addTo(routes, context);
             FlowRoutes.addTo(routes, context);
+            TrendRoutes.addTo(routes);
             FailedRoutes.addTo(routes, context);
             MessageRoutes.addTo(routes, context);
             SagaRoutes.addTo(routes, context);

@@ -1,6 +1,7 @@
 package dev.tidings.console.flow;
 
 import dev.tidings.console.sample.Sampled;
+import dev.tidings.console.trends.TrendsPage;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Context;
 import dev.tidings.console.web.Json;
@@ -101,7 +102,9 @@ public final class FlowRoutes {
         if (isAbsent)
             throw Refusal.notFound(
                     "Service " + service + " knows no queue " + name + ".", "The page Flow lists all queues.");
-        return call.page("flow/queue.jte", new QueuePage(sample, service, name, queue));
+        return call.page(
+                "flow/queue.jte",
+                new QueuePage(sample, service, name, queue, queue == null ? null : TrendsPage.of(call)));
     }
 
     private static void pause(Call call) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.tidings.console.flow;
 
+import dev.tidings.console.trends.TrendsPage;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.doctor.Finding;
 import dev.tidings.operations.flow.QueueFlow;
@@ -13,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  * The model of a queue's page.
  *
  * @param queue null while its database gives no answer
+ * @param trends null without a queue
  */
 public record QueuePage(
         Sample sample,
         String service,
         String name,
-        @Nullable QueueFlow queue) {
+        @Nullable QueueFlow queue,
+        @Nullable TrendsPage trends) {
 
     /** Leaves the pause out, because the page shows it apart. */
     public List<Finding> findings() {

@@ -14,6 +14,7 @@ public final class Icons {
                 "M2.25 2.25h4.5v6h-4.5zM9.25 2.25h4.5v3h-4.5zM9.25 7.75h4.5v6h-4.5zM2.25 10.75h4.5v3h-4.5z";
             case "flow" ->
                 "M1.75 6.25h3.5v3.5h-3.5zM10.75 2h3.5v3.5h-3.5zM10.75 10.5h3.5V14h-3.5zM5.25 8H8m2.75-4.25H8v8.5h2.75";
+            case "trends" -> "M2 2v12h12M5.5 11V8.5M9 11V6M12.5 11V3.5";
             case "failed", "warning" -> "M8 2l6.5 11.5h-13zM8 6.5v3M8 11.5v.01";
             case "message" -> "M1.75 3.25h12.5v9.5H1.75zM2 4l6 4.75L14 4";
             case "sagas" -> "M2 2.25h3.5v3.5H2zM10.5 10.25H14v3.5h-3.5zM5.5 4H11a2 2 0 0 1 0 4H5a2 2 0 0 0 0 4h5.5";

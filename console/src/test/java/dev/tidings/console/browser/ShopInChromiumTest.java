@@ -62,6 +62,7 @@ class ShopInChromiumTest {
                 .sees("handler-failed ConnectException")
                 .check("overview");
         person.open("flow").sees("paused").seesCount("sagas", "Stuck sagas: 2").check("flow");
+        person.open("trends").sees("Running instances").check("trends");
         person.follow("[data-queue='email.receipt.queue'] th a")
                 .sees("order.confirmed")
                 .check("queue");

@@ -10,6 +10,9 @@ import dev.tidings.operations.services.Database;
 import dev.tidings.operations.services.Outage;
 import dev.tidings.operations.services.Services;
 import dev.tidings.operations.text.Tool;
+import dev.tidings.operations.trend.Period;
+import dev.tidings.operations.trend.ServiceTrend;
+import dev.tidings.operations.trend.TrendTables;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,21 +23,31 @@ import java.util.List;
  * @param names the names of all services when it was read. A schema in another database can change them
  * @param outages of the database, or of some of its services
  */
-record DatabaseSample(List<String> names, List<ServiceFlow> services, Checkup checkup, List<Outage> outages) {
+record DatabaseSample(
+        List<String> names,
+        List<ServiceFlow> services,
+        List<ServiceTrend> trends,
+        Checkup checkup,
+        List<Outage> outages) {
 
     static DatabaseSample read(Services all, Database database) {
         var found = all.in(database);
         var names = all.names();
         var flows = new ArrayList<ServiceFlow>();
+        var trends = new ArrayList<ServiceTrend>();
         var outages = new ArrayList<>(found.outages());
         if (outages.stream().anyMatch(outage -> outage.about().equals(about(database))))
-            return new DatabaseSample(names, flows, new Checkup(List.of(), List.of()), outages);
+            return new DatabaseSample(names, flows, trends, new Checkup(List.of(), List.of()), outages);
         for (var service : found.values()) {
             var flow = all.ask(service, FlowTables::read);
             flows.addAll(flow.values());
             outages.addAll(flow.outages());
+            if (!flow.outages().isEmpty()) continue;
+            // A role may lack the right to read trends. That is no outage of the service; the page Trends says why.
+            trends.addAll(all.ask(service, each -> TrendTables.read(each, Period.HOUR, null))
+                    .values());
         }
-        return new DatabaseSample(names, flows, examine(all, database, found.values(), outages), outages);
+        return new DatabaseSample(names, flows, trends, examine(all, database, found.values(), outages), outages);
     }
 
     boolean isDown() {

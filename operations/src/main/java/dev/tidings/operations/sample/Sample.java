@@ -6,6 +6,7 @@ import dev.tidings.operations.doctor.Finding;
 import dev.tidings.operations.doctor.Part;
 import dev.tidings.operations.flow.Flow;
 import dev.tidings.operations.services.Outage;
+import dev.tidings.operations.trend.Comparison;
 import java.time.Instant;
 import java.util.List;
 
@@ -25,6 +26,7 @@ public record Sample(
         List<String> awaited,
         Flow flow,
         List<TypeUse> types,
+        Comparison lastHour,
         boolean hasPolicies) {
 
     static final String CHECK_FAILED = "check-failed";

@@ -12,6 +12,9 @@ import dev.tidings.operations.flow.ServiceFlow;
 import dev.tidings.operations.sample.Reading.Latest;
 import dev.tidings.operations.services.Database;
 import dev.tidings.operations.services.Outage;
+import dev.tidings.operations.trend.Comparison;
+import dev.tidings.operations.trend.Period;
+import dev.tidings.operations.trend.ServiceTrend;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +29,7 @@ final class SampleParts {
 
     private final List<Finding> findings = new ArrayList<>();
     private final List<ServiceFlow> services = new ArrayList<>();
+    private final List<ServiceTrend> trends = new ArrayList<>();
     private final List<Outage> outages = new ArrayList<>();
     private final List<String> awaited = new ArrayList<>();
     private final List<String> seen = new ArrayList<>();
@@ -38,6 +42,7 @@ final class SampleParts {
     private @Nullable Part downDatabase;
     private Instant at;
     private boolean hasPolicies = true;
+    private boolean hasAllTrends = true;
 
     SampleParts(Instant now) {
         this.at = now;
@@ -48,9 +53,13 @@ final class SampleParts {
         var sample = usable(about, latest);
         if (sample == null) {
             down(database, missing(about, latest));
+            hasAllTrends = false;
             return;
         }
         services.addAll(sample.services());
+        trends.addAll(sample.trends());
+        hasAllTrends &= sample.outages().isEmpty()
+                && sample.trends().size() == sample.services().size();
         findings.addAll(sample.checkup().findings());
         outages.addAll(sample.outages());
         for (var outage : sample.outages())
@@ -130,6 +139,7 @@ final class SampleParts {
                 List.copyOf(awaited),
                 flow,
                 TypeUse.allOf(flow),
+                new Comparison(Period.HOUR, List.copyOf(trends), hasAllTrends),
                 hasPolicies);
     }
 }

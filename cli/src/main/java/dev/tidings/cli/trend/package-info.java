@@ -1,0 +1,5 @@
+/** The verb {@code trends}. */
+@NullMarked
+package dev.tidings.cli.trend;
+
+import org.jspecify.annotations.NullMarked;
