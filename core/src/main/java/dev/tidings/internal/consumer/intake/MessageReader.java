@@ -2,7 +2,9 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Limits;
 import dev.tidings.Message;
+import dev.tidings.MessageProperties;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
@@ -65,8 +67,10 @@ public final class MessageReader {
     Content read(InboundMessage inbound) {
         try {
             var claim = inbound.claim();
-            requireSize(inbound.incoming().body().length);
-            if (bare != null) inbound.translateWith(bare);
+            if (bare != null) {
+                requireSize(inbound.incoming().body().length);
+                inbound.translateWith(bare);
+            }
             var content = decode(inbound.withAttributes());
             if (claim != null && content.message() != null) requireSame(claim, content.message(), inbound.isBare());
             return content;
@@ -91,7 +95,18 @@ public final class MessageReader {
                     Reason.TOO_LARGE, "the body has " + size + " bytes; up to " + limits.maxBytes() + " are read");
     }
 
+    /** A message with unreadable data keeps its attributes, and so its identity and its place in the order. */
     private Content decode(IncomingMessage incoming) {
+        try {
+            requireSize(incoming.body().length);
+            return withData(incoming);
+        } catch (RuntimeException | Error e) {
+            var envelope = incoming.body().length > limits.maxBytes() ? null : envelopeOf(incoming);
+            return new Content(envelope == null ? envelopeInHeaders(incoming) : envelope, e);
+        }
+    }
+
+    private Content withData(IncomingMessage incoming) {
         try {
             var keys = new UsedKeys();
             var message = keys.during(() -> format.decode(incoming, types));
@@ -99,11 +114,25 @@ public final class MessageReader {
         } catch (UnknownTypeException e) {
             var undecoded = raw == null ? null : raw.read(incoming, e.envelope());
             return undecoded == null ? new Content(e.envelope(), e) : new Content(undecoded, null);
-        } catch (InvalidMessageException e) {
-            throw e;
-        } catch (RuntimeException | Error e) { // thrown by a record's constructor, for example
-            return new Content(envelopeOf(incoming), e);
         }
+    }
+
+    /** Reads the attributes of binary mode, which do not depend on the body or its encoding. */
+    private @Nullable Message<?> envelopeInHeaders(IncomingMessage incoming) {
+        var given = incoming.properties();
+        if (!BinaryHeaders.areIn(given)) return null;
+        var unencoded = new MessageProperties(
+                given.contentType(),
+                null,
+                given.messageId(),
+                given.correlationId(),
+                given.replyTo(),
+                given.type(),
+                given.appId(),
+                given.timestamp(),
+                given.headers());
+        return envelopeOf(new IncomingMessage(
+                incoming.queue(), incoming.exchange(), incoming.routingKey(), unencoded, new byte[0]));
     }
 
     /** Reads a message without its data, so that no constructor of the application runs. */
@@ -127,13 +156,18 @@ public final class MessageReader {
         var kept = claim.message();
         var key = InboxKey.of(kept.queue(), message);
         if (!isBare && kept.key() != null && !kept.key().equals(key))
-            throw another("id, source or time", kept.key(), key);
+            throw another("id, source or time", inWords(kept.key()), inWords(key));
         if (kept.blocks() && !Objects.equals(kept.subject(), message.subject()))
             throw another("subject", kept.subject(), message.subject());
     }
 
+    private static String inWords(InboxKey key) {
+        return key.id() + " from " + key.source() + " at " + key.time();
+    }
+
     private static InvalidMessageException another(String what, @Nullable Object kept, @Nullable Object come) {
         return new InvalidMessageException(
-                Reason.INVALID_ENVELOPE, "the stored body has another " + what + ": " + come + " instead of " + kept);
+                Reason.INVALID_ENVELOPE,
+                "the stored body has another " + what + ": " + come + " instead of " + kept + ". Undo this edit");
     }
 }
