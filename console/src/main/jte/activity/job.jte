@@ -7,7 +7,7 @@
 @template.layout(view = view, title = JobWords.title(job), content = @`
   @template.ui.live(view = view, id = "job", seconds = 1, active = !job.state().hasEnded() && job.state() != Job.State.COUNTED, content = @`
     @if(job.startedAt() == null)
-      @template.activity.question(view = view, job = job)
+      @template.activity.question(view = view, page = model)
     @else
       @template.activity.progress(view = view, job = job, actions = model.actions())
     @endif

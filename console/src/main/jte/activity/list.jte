@@ -5,15 +5,17 @@
 @param ActivityPage model
 !{var trail = model.trail();}
 !{var isLater = !view.query("after").isEmpty();}
+!{var isLive = !isLater && !model.isFiltered();}
 @template.layout(view = view, title = "Activity", content = @`
-  @template.ui.head(title = "Activity", lead = "How far the bulk jobs are, and who did what.")
+  @template.ui.head(title = "Activity", lead = "How far the bulk jobs are, and who did what.", actions = isLive ? null : @`@template.ui.loaded(view = view)`)
   @template.ui.filter(action = "activity", active = model.isFiltered() || !view.query("service").isEmpty(), content = @`
     @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
     @template.ui.field(name = "who", label = "Who", value = view.query("who"))
     @template.ui.field(name = "what", label = "Action", value = view.query("what"), placeholder = "dlq replay")
     @template.ui.field(name = "about", label = "About", value = view.query("about"), placeholder = "part of the text")
+    @template.failed.ages(view = view, event = "Done")
   `)
-  @template.ui.live(view = view, seconds = model.isMoving() ? 2 : 5, active = !isLater && !model.isFiltered(), content = @`
+  @template.ui.live(view = view, seconds = model.isMoving() ? 2 : 5, active = isLive, content = @`
     @template.ui.outages(outages = model.outages())
     @if(!model.jobs().isEmpty())
       @template.ui.card(id = "jobs", title = "Bulk jobs", hint = "Unfinished first", content = @`

@@ -1,8 +1,10 @@
 @import dev.tidings.console.activity.*
+@import dev.tidings.console.failed.Words
 @import dev.tidings.console.web.*
 @import dev.tidings.operations.job.*
 @param View view
-@param Job job
+@param JobPage page
+!{var job = page.job();}
 !{var isReplay = job.verb() == Verb.REPLAY;}
 !{var address = JobWords.address(job);}
 @template.ui.head(title = JobWords.title(job), lead = "In " + job.service() + ": " + job.about(), parent = "Failed messages", parentHref = JobWords.letters(job))
@@ -21,6 +23,12 @@
 @else
   <div id="question" class="activity-question">
     @template.ui.card(content = @`
+      <ul id="covered" class="activity-causes" aria-label="Causes of these messages">
+        @for(var cause : page.causes())
+          <li><strong>${Formats.number(cause.count())}</strong> <div>${cause.text()} <span class="muted">${Words.cause(cause.reason(), cause.exception())} · ${Words.type(cause.type())}</span></div></li>
+        @endfor
+        @if(page.unlisted() > 0)<li><strong>${Formats.number(page.unlisted())}</strong> <div>more are not listed here.</div></li>@endif
+      </ul>
       <ul class="activity-effects">
         @if(isReplay)
           <li>They go back to the handlers of @template.activity.queues(job = job). Each keeps its id and takes effect once.</li>

@@ -4,9 +4,9 @@
 @param View view
 @param DeadLettersPage model
 @template.layout(view = view, title = "Failed messages", content = @`
-  @template.failed.top(view = view, current = "failed", lead = "Dead letters have had their last attempt. They wait for you: replay, edit or discard them.", fields = Filters.NAMES, outages = model.outages())
+  @template.failed.top(view = view, current = "failed", lead = "Dead letters have had their last attempt. They wait for you: replay, edit or discard them.", fields = Filters.OF_LETTERS, outages = model.outages())
   @if(model.services().isEmpty())
-    @template.failed.nothing(title = "No dead letters", outages = model.outages(), isFiltered = Filters.isActive(view), content = @`A message appears here when its last attempt has failed, or when a service cannot read it.`)
+    @template.failed.nothing(title = "No dead letters", outages = model.outages(), isFiltered = Filters.isActive(view, Filters.OF_LETTERS), content = @`A message appears here when its last attempt has failed, or when a service cannot read it.`)
   @endif
   @for(var service : model.services())
     @if(service.causes().unreadFrom() != null)
@@ -29,18 +29,18 @@
             <th scope="row" class="failed-cause">
               <a href="${model.lettersOf(row)}" title="${cause.exception()}">${Words.cause(cause.reason(), cause.exception())}</a>
               @if(cause.exception() != null) @template.ui.badge(tone = Tone.NEUTRAL, text = cause.reason())@endif
-              <span class="sub clamp">${cause.sample()}</span>
+              <span class="sub clamp">${cause.text()}</span>
             </th>
             <td class="wrap">${Words.type(cause.type())}<span class="sub">${row.service().name()} · @template.failed.dotted(text = cause.queue())</span></td>
             <td class="number failed-count">${Words.count(cause.count(), cause.isExact())}</td>
             <td class="nowrap">@template.ui.time(view = view, at = cause.newest())@if(cause.count() > 1)<span class="sub">oldest @template.ui.time(view = view, at = cause.oldest())</span>@endif</td>
             @if(view.mayOperate())
               <td class="end"><div class="actions">
-                @if(row.isSelectable())
+                @if(!cause.isMixed())
                   <a class="button small" href="${model.job("replay", row)}">Replay all</a>
                   <a class="button small quiet" href="${model.job("discard", row)}">Discard all</a>
                 @else
-                  <a class="button small" href="${model.lettersOf(row)}" title="A filter for this cause also selects another one.">Choose letters</a>
+                  <a class="button small" href="${model.lettersOf(row)}">Show each text</a>
                 @endif
               </div></td>
             @endif

@@ -5,10 +5,10 @@
 @param View view
 @param Answers<Letters> model
 @template.layout(view = view, title = "Discarded messages", content = @`
-  @template.failed.top(view = view, current = "failed/discarded", lead = "A person has given these messages up. Their records stay as long as the inbox remembers messages.", fields = Filters.NAMES, outages = model.outages())
+  @template.failed.top(view = view, current = "failed/discarded", lead = "A person has given these messages up. Their records stay as long as the inbox remembers messages.", fields = Filters.OF_LETTERS, outages = model.outages())
   !{var shown = model.answers().stream().filter(each -> !each.value().list().isEmpty() || each.value().next() != null || !view.query("before").isEmpty()).toList();}
   @if(shown.isEmpty())
-    @template.failed.nothing(title = "No discarded messages", outages = model.outages(), isFiltered = Filters.isActive(view), tone = Tone.NEUTRAL, content = @`A dead letter appears here when somebody discards it.`)
+    @template.failed.nothing(title = "No discarded messages", outages = model.outages(), isFiltered = Filters.isActive(view, Filters.OF_LETTERS), tone = Tone.NEUTRAL, content = @`A dead letter appears here when somebody discards it.`)
   @endif
   @for(var answer : shown)
     !{var name = answer.service().name();}

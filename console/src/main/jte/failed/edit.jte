@@ -26,13 +26,13 @@
       @template.failed.body(id = "body", title = "Body as it is now", body = content.current(), download = view.link(model.address() + "/body", "edited", content.edited() != null))
     @endif
     <div class="with-aside">
-      @template.ui.card(title = "Your text", hint = "Bytes that you do not edit stay as they are. Encrypted members must stay encrypted.", content = @`
+      @template.ui.card(title = "Your text", hint = "Bytes that you do not edit stay as they are. Keep the id, source and time. Encrypted members must stay encrypted.", content = @`
         @template.ui.form(view = view, id = "edit-form", action = model.address() + "/edit", content = @`
           <div class="stack">
             @template.ui.hidden(name = "version", value = String.valueOf(content.letter().version()))
             <textarea name="body" rows="16" aria-label="Your text" spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off">${model.textArea()}</textarea>
             <label class="field"><span>Why? <span class="muted">Optional. It goes into the audit trail, the text does not.</span></span><input type="text" name="why" value="${model.draft().why()}" maxlength="1000" autocomplete="off"></label>
-            <div class="actions"><button class="button primary">Replay with this text</button><a class="button quiet" href="${model.address()}">Go back</a></div>
+            <div class="actions"><button class="button primary">Replay with this text</button><button type="button" class="button" data-indents="body">Indent</button><a class="button quiet" href="${model.address()}">Go back</a></div>
           </div>
         `)
       `)

@@ -13,6 +13,7 @@
   <a class="button small quiet" href="${page.job("discard", service)}">Discard ${all}</a>
 `, content = @`
   @if(!letters.list().isEmpty())
+    @if(mayChoose)@template.failed.selectAll(form = form, name = "id")@endif
     @template.ui.table(label = "Dead letters of " + name, head = @`<th>Message</th><th>Failure</th><th>Queue</th><th class="number">Attempts</th><th>Failed</th>`, content = @`
       @for(var letter : letters.list())
         !{var message = letter.message();}

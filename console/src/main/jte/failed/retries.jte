@@ -9,12 +9,14 @@
   @template.failed.top(view = view, current = "failed/retries", lead = "These messages return to their handlers by themselves. You can retry them earlier, or cancel their retries.", fields = Filters.NAMES, outages = model.outages())
   !{var shown = model.answers().stream().filter(each -> each.value().status().oldest() != null || !each.value().isComplete()).toList();}
   @if(shown.isEmpty())
-    @template.failed.nothing(title = "No retries", outages = model.outages(), isFiltered = Filters.isActive(view), content = @`A message appears here when an attempt has failed and another follows, or when it waits behind another of its subject.`)
+    @template.failed.nothing(title = "No retries", outages = model.outages(), isFiltered = Filters.isActive(view, Filters.NAMES), content = @`A message appears here when an attempt has failed and another follows, or when it waits behind another of its subject.`)
   @endif
   @for(var answer : shown)
     !{var name = answer.service().name();}
     !{var page = answer.value();}
     !{var status = page.status();}
+    !{var form = "chosen-" + name;}
+    !{boolean mayChoose = view.mayOperate() && page.list().stream().anyMatch(each -> each.state() != State.BEHIND);}
     @if(!page.isComplete())
       @template.ui.notice(tone = Tone.WARNING, content = @`<strong>Very many messages wait in ${name}.</strong> List and counts cover only some of each queue. <code>tidings retries</code> lists and changes all of them.`)
     @endif
@@ -36,12 +38,16 @@
       @if(page.list().isEmpty())
         <p class="muted">No message on this page matches.</p>
       @else
+        @if(mayChoose)@template.failed.selectAll(form = form, name = "numbers")@endif
         @template.ui.table(label = "Retries of " + name, head = @`<th>Message</th><th>Last failure</th><th>Queue</th><th class="number">Attempts</th><th>Next</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
           @for(var waiting : page.list())
             !{var failure = waiting.failure();}
             !{var number = String.valueOf(waiting.id());}
             <tr>
-              <th scope="row">@template.failed.named(number = waiting.id(), message = waiting.message())<span class="sub">${waiting.message().subject()}</span></th>
+              <th scope="row"><div class="failed-choice">
+                @if(mayChoose && waiting.state() != State.BEHIND)<input type="checkbox" name="numbers" value="${number}" form="${form}" aria-label="Choose message ${number}">@endif
+                <div>@template.failed.named(number = waiting.id(), message = waiting.message())<span class="sub">${waiting.message().subject()}</span></div>
+              </div></th>
               <td class="wrap">@if(failure != null)${Words.cause(failure.reason(), failure.exception())}<span class="sub clamp">${failure.detail()}</span>@endif</td>
               <td class="wrap">@template.failed.dotted(text = waiting.message().queue())</td>
               <td class="number">${waiting.attempts()}</td>
@@ -73,6 +79,12 @@
               @endif
             </tr>
           @endfor
+        `)
+      @endif
+      @if(mayChoose)
+        @template.failed.chosen(view = view, id = form, tryAction = "failed/retries/now", tryButton = "Retry now", endAction = "failed/retries/cancel", endButton = "Cancel the retries", question = "Cancel the retries of the chosen messages?", content = @`
+          <p>They become dead letters, which you can replay later.</p>
+          @template.failed.filterFields(view = view, service = name)
         `)
       @endif
       @template.failed.later(view = view, service = name, next = page.next())

@@ -3,8 +3,8 @@ package dev.tidings.cli.unhandled;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.deadletter.ReplayPace;
-import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.job.AttendedJob;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.Verb;
@@ -15,7 +15,7 @@ final class BulkChange {
 
     private BulkChange() {}
 
-    static Job run(Store store, Service service, Verb verb, UnhandledFilter filter, String why, ReplayPace pace)
+    static Job run(Store store, Service service, Verb verb, LetterFilter filter, String why, ReplayPace pace)
             throws SQLException, InterruptedException {
         var who = store.action(verb.command(), "", why).who();
         return AttendedJob.run(service, verb, filter, who, why, pace);

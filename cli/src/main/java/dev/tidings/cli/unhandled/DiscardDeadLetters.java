@@ -4,8 +4,8 @@ import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.deadletter.ReplayPace;
-import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.job.Verb;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
@@ -26,7 +26,7 @@ final class DiscardDeadLetters implements Callable<Integer> {
     private final Store store;
 
     @Mixin
-    private final MessageSelection chosen = new MessageSelection();
+    private final LetterSelection chosen = new LetterSelection();
 
     @Option(names = "--all", description = "All dead letters.")
     private boolean all;
@@ -49,15 +49,14 @@ final class DiscardDeadLetters implements Callable<Integer> {
     public Integer call() {
         var filter = chosen.filter(store, all);
         if (because.isBlank()) throw store.wrong("--because needs a reason.");
-        return store.withService(service -> dryRun
-                ? Counted.print(store, service.store(), filter, "would be discarded", json)
-                : discard(service, filter));
+        return store.withService(service ->
+                dryRun ? Counted.print(store, service, filter, "would be discarded", json) : discard(service, filter));
     }
 
-    private int discard(Service service, UnhandledFilter filter) throws SQLException, InterruptedException {
+    private int discard(Service service, LetterFilter filter) throws SQLException, InterruptedException {
         var job = BulkChange.run(store, service, Verb.DISCARD, filter, because, ReplayPace.DEFAULT);
         long count = job.progress().changed();
         store.print(json ? JsonText.indented(Json.result("discarded", count)) : "Discarded: " + count + ".");
-        return BulkChange.exit(store, job, Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE);
+        return BulkChange.exit(store, job, Counted.isShort(count, filter.conditions()) ? Exit.NOT_SO : Exit.DONE);
     }
 }

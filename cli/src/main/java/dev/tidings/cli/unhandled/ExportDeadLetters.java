@@ -2,6 +2,7 @@ package dev.tidings.cli.unhandled;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.postgres.StoreInspection;
 import java.util.concurrent.Callable;
@@ -21,7 +22,7 @@ final class ExportDeadLetters implements Callable<Integer> {
     private final Store store;
 
     @Mixin
-    private final MessageSelection chosen = new MessageSelection();
+    private final LetterSelection chosen = new LetterSelection();
 
     @Option(names = "--discarded", description = "Export discarded messages instead.")
     private boolean discarded;
@@ -32,16 +33,15 @@ final class ExportDeadLetters implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return store.withEach(service -> export(service.store()));
+        var filter = chosen.filter(store);
+        return store.withEach(service -> export(service.store(), filter));
     }
 
-    private int export(StoreInspection inspected) {
+    private int export(StoreInspection inspected, LetterFilter filter) {
         var dead = inspected.deadLetters();
         long last = 0;
         while (true) {
-            var page = discarded
-                    ? dead.discarded(chosen.filter(), last, AT_ONCE)
-                    : dead.list(chosen.filter(), last, AT_ONCE);
+            var page = LetterSelection.page(dead, filter, discarded, last, AT_ONCE);
             for (var letter : page) {
                 // A message that was replayed meanwhile is no longer a dead letter.
                 var content = dead.find(letter.id());

@@ -5,10 +5,14 @@ import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
 import dev.tidings.deadletter.DeadLetter;
-import dev.tidings.deadletter.DeadLetterGroup;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.Cause;
+import dev.tidings.operations.cause.LetterFilter;
+import dev.tidings.operations.failed.CauseScan;
 import dev.tidings.operations.failed.UnhandledJson;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.postgres.StoreInspection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,12 +29,12 @@ final class ListDeadLetters implements Callable<Integer> {
     private final Store store;
 
     @Mixin
-    private final MessageSelection chosen = new MessageSelection();
+    private final LetterSelection chosen = new LetterSelection();
 
     @Mixin
     private final Page page = new Page();
 
-    @Option(names = "--group", description = "Count them by queue, type, reason and exception.")
+    @Option(names = "--group", description = "Count them by cause: queue, type, reason, exception and text.")
     private boolean grouped;
 
     @Option(names = "--discarded", description = "List discarded messages instead.")
@@ -47,19 +51,20 @@ final class ListDeadLetters implements Callable<Integer> {
     public Integer call() {
         if (grouped && discarded) throw store.wrong("--group and --discarded cannot be combined.");
         page.requireSense(store);
-        return store.withEach(service -> grouped ? groups(service.store()) : list(service.store()));
+        var filter = chosen.filter(store);
+        return store.withEach(service -> grouped ? groups(service, filter) : list(service.store(), filter));
     }
 
-    private int groups(StoreInspection inspected) {
-        var groups = inspected.deadLetters().groups(chosen.filter());
+    private int groups(Service service, LetterFilter filter) throws SQLException {
+        var groups = CauseScan.all(service, filter);
         if (json) store.printJson(UnhandledJson.groups(groups));
         else store.print(table(groups));
         return Exit.DONE;
     }
 
-    static Object table(List<DeadLetterGroup> groups) {
+    static Object table(List<Cause> groups) {
         if (groups.isEmpty()) return "No dead letters.";
-        var table = new Table("COUNT", "QUEUE", "TYPE", "OLDEST", "NEWEST", "REASON");
+        var table = new Table("COUNT", "QUEUE", "TYPE", "OLDEST", "NEWEST", "CAUSE", "REASON");
         for (var group : groups)
             table.row(
                     group.count(),
@@ -67,16 +72,13 @@ final class ListDeadLetters implements Callable<Integer> {
                     Printable.orDash(group.type()),
                     ago(group.oldest()),
                     ago(group.newest()),
-                    why(group.reason(), group.exception()));
+                    group.code(),
+                    why(group.reason(), group.exception()) + ": " + group.text());
         return table;
     }
 
-    private int list(StoreInspection inspected) {
-        int limit = page.limit();
-        var dead = inspected.deadLetters();
-        var letters = discarded
-                ? dead.discarded(chosen.filter(), page.after(store), limit)
-                : dead.list(chosen.filter(), page.after(store), limit);
+    private int list(StoreInspection inspected, LetterFilter filter) {
+        var letters = LetterSelection.page(inspected.deadLetters(), filter, discarded, page.after(store), page.limit());
         var next = page.next(letters, DeadLetter::id);
         if (json) store.printJson(UnhandledJson.letters(letters, next));
         else print(letters, next);

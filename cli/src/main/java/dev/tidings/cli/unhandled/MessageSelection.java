@@ -65,7 +65,12 @@ final class MessageSelection {
     /** Returns the filter for a verb that changes messages. Such a verb changes all of them only with {@code --all}. */
     UnhandledFilter filter(Store store, boolean all) {
         var filter = filter();
-        if (all == filter.equals(UnhandledFilter.ALL)) return filter;
+        requireChoice(store, all, filter.equals(UnhandledFilter.ALL));
+        return filter;
+    }
+
+    static void requireChoice(Store store, boolean all, boolean isUnfiltered) {
+        if (all == isUnfiltered) return;
         throw store.wrong(
                 all
                         ? "--all cannot be combined with an ID or a filter."

@@ -9,7 +9,9 @@ import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.text.SavedText;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.failed.BodyText;
+import dev.tidings.operations.failed.EditedIdentity;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.Selection;
 import dev.tidings.operations.job.Verb;
@@ -41,7 +43,7 @@ final class ReplayDeadLetters implements Callable<Integer> {
     private final Store store;
 
     @Mixin
-    private final MessageSelection chosen = new MessageSelection();
+    private final LetterSelection chosen = new LetterSelection();
 
     @Option(names = "--all", description = "All dead letters.")
     private boolean all;
@@ -85,14 +87,14 @@ final class ReplayDeadLetters implements Callable<Integer> {
         if (edited != null && !isOneNumber(filter))
             throw store.wrong("--body needs the number of one message, and no other filter.");
         return store.withService(service -> {
-            if (dryRun) return Counted.print(store, service.store(), filter, "would be replayed", json);
+            if (dryRun) return Counted.print(store, service, filter, "would be replayed", json);
             return edited == null ? replay(service, filter, pace) : replay(service, filter, edited);
         });
     }
 
-    private static boolean isOneNumber(UnhandledFilter filter) {
-        var ids = filter.ids();
-        return ids != null && ids.size() == 1 && filter.equals(UnhandledFilter.ALL.ids(ids));
+    private static boolean isOneNumber(LetterFilter filter) {
+        var ids = filter.conditions().ids();
+        return ids != null && ids.size() == 1 && filter.equals(LetterFilter.of(UnhandledFilter.ALL.ids(ids)));
     }
 
     private ReplayPace pace() {
@@ -119,12 +121,14 @@ final class ReplayDeadLetters implements Callable<Integer> {
         }
     }
 
-    private int replay(Service service, UnhandledFilter filter, String text) throws SQLException {
-        long id = requireNonNull(filter.ids()).iterator().next();
+    private int replay(Service service, LetterFilter filter, String text) throws SQLException {
+        long id = requireNonNull(filter.conditions().ids()).iterator().next();
         var found = service.store().deadLetters().find(id);
         if (found.isEmpty()) return report(0, 0, false, filter);
         try {
             var edited = BodyText.body(text, found.get().properties());
+            EditedIdentity.requireSame(
+                    found.get().letter(), found.get().properties(), found.get().body(), edited);
             var action = store.action(Verb.REPLAY.command(), Selection.inWords(filter) + ", with an edited body", "");
             long count =
                     service.act(action, bound -> bound.store().deadLetters().replay(id, edited) ? 1 : 0);
@@ -134,7 +138,7 @@ final class ReplayDeadLetters implements Callable<Integer> {
         }
     }
 
-    private int replay(Service service, UnhandledFilter filter, ReplayPace pace)
+    private int replay(Service service, LetterFilter filter, ReplayPace pace)
             throws SQLException, InterruptedException {
         var job = BulkChange.run(store, service, Verb.REPLAY, filter, "", pace);
         var progress = job.progress();
@@ -142,7 +146,7 @@ final class ReplayDeadLetters implements Callable<Integer> {
         return BulkChange.exit(store, job, exit);
     }
 
-    private int report(long count, long failed, boolean stopped, UnhandledFilter filter) {
+    private int report(long count, long failed, boolean stopped, LetterFilter filter) {
         if (json)
             store.print(JsonText.indented(
                     Json.result("replayed", count).put("failedAgain", failed).put("stopped", stopped)));
@@ -153,6 +157,6 @@ final class ReplayDeadLetters implements Callable<Integer> {
                         "Stopped, because too many messages failed again. See " + store.command("dlq list --group")
                                 + ", fix the cause and run this again. --stop-above 100 never stops.");
         }
-        return stopped || Counted.isShort(count, filter) ? Exit.NOT_SO : Exit.DONE;
+        return stopped || Counted.isShort(count, filter.conditions()) ? Exit.NOT_SO : Exit.DONE;
     }
 }

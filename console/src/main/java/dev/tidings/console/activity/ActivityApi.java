@@ -1,5 +1,6 @@
 package dev.tidings.console.activity;
 
+import dev.tidings.console.failed.Filters;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Json;
 import dev.tidings.console.web.Refusal;
@@ -67,6 +68,8 @@ final class ActivityApi {
                 .query("what", "Only this verb, such as dlq replay.")
                 .query("about", "Only actions whose about contains this text.")
                 .query("job", "Only the actions of this job.")
+                .query("olderThan", "Only actions older than this age, such as 2h.")
+                .query("youngerThan", "Only actions newer than this age.")
                 .query("after", "The value of next. Go on until it is null: a search may return a short page.")
                 .query("limit", "Rows at most, 1 to 500. Default 50.")
                 .returns(AUDIT);
@@ -98,6 +101,7 @@ final class ActivityApi {
                 .field("subject", "string", "Only this subject.")
                 .field("reason", "string", "Only this reason, such as handler-failed.")
                 .field("exception", "string", "Only this exception, with or without its package.")
+                .field("cause", "string", Filters.description("cause"))
                 .field("olderThan", "string", "Only failures older than this age, such as 2h.")
                 .field("youngerThan", "string", "Only failures newer than this age.")
                 .refuses(409, "A job with this id is about other messages.")

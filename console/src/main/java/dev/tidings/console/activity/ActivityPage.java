@@ -3,6 +3,7 @@ package dev.tidings.console.activity;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.console.failed.Filters;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Refusal;
 import dev.tidings.operations.audit.AuditTrail;
@@ -52,7 +53,13 @@ public record ActivityPage(List<Job> jobs, AuditTrail.Page trail, boolean isFilt
 
     static Filter filter(Call call) {
         var job = call.optional("job") == null ? null : call.uuid("job");
-        return new Filter(call.optional("who"), call.optional("what"), call.optional("about"), job);
+        return new Filter(
+                call.optional("who"),
+                call.optional("what"),
+                call.optional("about"),
+                job,
+                Filters.age(call, "olderThan"),
+                Filters.age(call, "youngerThan"));
     }
 
     static @Nullable Place after(Call call) {

@@ -1,19 +1,19 @@
 package dev.tidings.console.activity;
 
+import dev.tidings.console.failed.Filters;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Refusal;
-import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.job.Selection;
 import dev.tidings.operations.job.Verb;
-import dev.tidings.operations.text.Ages;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,27 +23,22 @@ import org.jspecify.annotations.Nullable;
  * @param fields the values of the request that make the choice
  */
 public record Choice(
-        Service service, Verb verb, UnhandledFilter filter, UUID job, List<Map.Entry<String, String>> fields) {
+        Service service, Verb verb, LetterFilter filter, UUID job, List<Map.Entry<String, String>> fields) {
 
     private static final int MOST_IDS = 10_000;
 
-    private static final List<String> NAMES = List.of(
-            "service", "verb", "all", "queue", "type", "subject", "reason", "exception", "olderThan", "youngerThan");
+    private static final List<String> NAMES = Stream.concat(
+                    Stream.of("service", "verb", "all"), Filters.OF_LETTERS.stream())
+            .toList();
 
     /** @param idsName the name of the value that lists the numbers of letters */
     static Choice of(Call call, String idsName) {
         var verb = call.choice("verb", Verb.class);
         if (verb == null) throw Refusal.badRequest("The value of verb is missing.", "Give replay or discard.");
-        var filter = UnhandledFilter.ALL
-                .ids(ids(call, idsName))
-                .queue(call.optional("queue"))
-                .type(call.optional("type"))
-                .subject(call.optional("subject"))
-                .reason(call.optional("reason"))
-                .exception(call.optional("exception"))
-                .olderThan(age(call, "olderThan"))
-                .youngerThan(age(call, "youngerThan"));
-        if (filter.equals(UnhandledFilter.ALL) && !call.flag("all")) throw nothingChosen();
+        var filter = Filters.ofLetters(call);
+        var ids = ids(call, idsName);
+        if (ids != null) filter = new LetterFilter(filter.conditions().ids(ids), filter.cause());
+        if (filter.equals(LetterFilter.ALL) && !call.flag("all")) throw nothingChosen();
         var fields = new ArrayList<Map.Entry<String, String>>();
         for (var name : NAMES) if (call.optional(name) != null) fields.add(Map.entry(name, call.text(name)));
         for (var id : call.all(idsName)) fields.add(Map.entry(idsName, id));
@@ -69,15 +64,6 @@ public record Choice(
             throw Refusal.badRequest("Each value of " + name + " must be a whole number.", "Correct it.");
         }
         return ids;
-    }
-
-    private static @Nullable Duration age(Call call, String name) {
-        var text = call.optional(name);
-        try {
-            return text == null ? null : Ages.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw Refusal.badRequest("The value of " + name + " is not valid: " + e.getMessage() + ".", "Correct it.");
-        }
     }
 
     private static Refusal nothingChosen() {

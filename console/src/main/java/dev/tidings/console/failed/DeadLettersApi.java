@@ -36,20 +36,28 @@ final class DeadLettersApi {
     private DeadLettersApi() {}
 
     static void addTo(Routes routes) {
-        Filters.described(ApiLists.paged(routes.apiGet(
-                        "dead-letters", VIEWER, "Lists dead letters in their order of arrival.", DeadLettersApi::list)))
+        Filters.described(
+                        Filters.OF_LETTERS,
+                        ApiLists.paged(routes.apiGet(
+                                "dead-letters",
+                                VIEWER,
+                                "Lists dead letters in their order of arrival.",
+                                DeadLettersApi::list)))
                 .query("discarded", "true lists discarded messages instead.")
                 .returns("{\"deadLetters\": [{" + LETTER + "}], \"next\": 17, \"outages\": []}");
-        Filters.described(routes.apiGet(
-                        "dead-letters/groups",
-                        VIEWER,
-                        "Counts dead letters by cause. If complete is false, only some were read.",
-                        DeadLettersApi::groups))
+        Filters.described(
+                        Filters.OF_LETTERS,
+                        routes.apiGet(
+                                "dead-letters/groups",
+                                VIEWER,
+                                "Counts dead letters by cause. If complete is false, only some were read.",
+                                DeadLettersApi::groups))
                 .query("service", "Only this service.")
                 .returns("""
                     {"groups": [{"service": "mail", "count": 3, "queue": "mail.queue", "type": "user.created",
                       "reason": "handler-failed", "exception": "java.io.IOException", "oldest": "2026-01-31T12:00:00Z",
-                      "newest": "2026-01-31T12:05:00Z", "exact": true, "sample": "no room"}],
+                      "newest": "2026-01-31T12:05:00Z", "exact": true, "sample": "no room",
+                      "cause": "3fa9c1d2-77ab01ee", "mixed": false}],
                      "complete": true, "outages": []}""");
         routes.apiGet(
                         ONE,
@@ -87,7 +95,7 @@ final class DeadLettersApi {
     }
 
     private static Response list(Call call) {
-        var filter = Filters.of(call);
+        var filter = Filters.ofLetters(call);
         var page = Letters.Page.after(requireNonNullElse(Filters.number(call, "after"), 0L), ApiLists.limit(call));
         boolean isDiscarded = call.flag("discarded");
         var answers = call.ask(service ->
@@ -96,7 +104,7 @@ final class DeadLettersApi {
     }
 
     private static Response groups(Call call) {
-        var filter = Filters.of(call);
+        var filter = Filters.ofLetters(call);
         return ApiLists.joined(call, "groups", call.ask(service -> Causes.of(service, filter)), PageJson::of);
     }
 

@@ -6,16 +6,30 @@ import dev.tidings.console.web.Links;
 import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.View;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.operations.cause.LetterFilter;
+import dev.tidings.operations.text.Ages;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A filter of failed messages and the position of a page, as the values of a request. */
 public final class Filters {
 
-    public static final List<String> NAMES = List.of("queue", "type", "reason", "exception", "subject");
+    /** The conditions on retries. */
+    public static final List<String> NAMES =
+            List.of("queue", "type", "reason", "exception", "subject", "only", "youngerThan", "olderThan");
+
+    public static final List<String> OF_LETTERS =
+            Stream.concat(NAMES.stream(), Stream.of("cause")).toList();
+    public static final List<String> OF_OUTBOX = List.of("type", "reason", "state", "youngerThan", "olderThan");
 
     private Filters() {}
 
@@ -25,20 +39,59 @@ public final class Filters {
                 .type(call.optional("type"))
                 .reason(call.optional("reason"))
                 .exception(call.optional("exception"))
-                .subject(call.optional("subject"));
+                .subject(call.optional("subject"))
+                .ids(only(call))
+                .olderThan(age(call, "olderThan"))
+                .youngerThan(age(call, "youngerThan"));
+    }
+
+    public static LetterFilter ofLetters(Call call) {
+        try {
+            return new LetterFilter(of(call), call.optional("cause"));
+        } catch (IllegalArgumentException e) {
+            throw Refusal.badRequest(String.valueOf(e.getMessage()), "");
+        }
+    }
+
+    private static @Nullable Set<Long> only(Call call) {
+        var text = call.optional("only");
+        try {
+            return text == null
+                    ? null
+                    : Stream.of(text.split(",", -1))
+                            .map(String::strip)
+                            .map(Long::valueOf)
+                            .collect(Collectors.toSet());
+        } catch (NumberFormatException e) {
+            throw Refusal.badRequest("The value of only must be numbers with commas, such as 17,18.", "Correct it.");
+        }
+    }
+
+    public static @Nullable Duration age(Call call, String name) {
+        var text = call.optional(name);
+        try {
+            return text == null ? null : Ages.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw Refusal.badRequest("The value of " + name + " is not valid: " + e.getMessage() + ".", "Correct it.");
+        }
     }
 
     /** Returns whether the page's address narrows the messages. The choice of a service does not count. */
-    public static boolean isActive(View view) {
-        return NAMES.stream().anyMatch(name -> !view.query(name).isEmpty());
+    public static boolean isActive(View view, List<String> names) {
+        return names.stream().anyMatch(name -> !view.query(name).isEmpty());
+    }
+
+    /** Returns the conditions that a request has, as it spells them. */
+    static Map<String, String> given(Call call, List<String> names) {
+        var given = new LinkedHashMap<String, String>();
+        for (var name : names) if (call.optional(name) != null) given.put(name, call.text(name));
+        return given;
     }
 
     /** @param more further names and values in turn */
-    static String link(String path, @Nullable String service, UnhandledFilter filter, @Nullable Object... more) {
-        var query = new ArrayList<@Nullable Object>(
-                Arrays.asList("service", service, "queue", filter.queue(), "type", filter.type()));
-        query.addAll(
-                Arrays.asList("reason", filter.reason(), "exception", filter.exception(), "subject", filter.subject()));
+    static String link(String path, String service, Map<String, String> conditions, @Nullable Object... more) {
+        var query = new ArrayList<@Nullable Object>(Arrays.asList("service", service));
+        conditions.forEach((name, value) -> query.addAll(Arrays.asList(name, value)));
         query.addAll(Arrays.asList(more));
         return Links.to(path, query.toArray());
     }
@@ -74,8 +127,25 @@ public final class Filters {
         return call.action("any", "").why();
     }
 
-    static ApiEntry described(ApiEntry entry) {
-        for (var name : NAMES) entry.query(name, "Only messages with this " + name + ".");
+    public static String label(String name) {
+        return name.equals("only") ? "Numbers" : Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    }
+
+    public static String description(String name) {
+        return switch (name) {
+            case "only" -> "Only messages with these numbers, such as 17,18.";
+            case "cause" -> "Only messages with this cause, as dead-letters/groups returns it.";
+            case "state" -> "held or given-up.";
+            case "olderThan" ->
+                "Only messages that last failed, or entered the outbox, longer ago than this, such as 2h.";
+            case "youngerThan" ->
+                "Only messages that last failed, or entered the outbox, within this time, such as 15m.";
+            default -> "Only messages with this " + name + ".";
+        };
+    }
+
+    static ApiEntry described(List<String> names, ApiEntry entry) {
+        for (var name : names) entry.query(name, description(name));
         return entry;
     }
 }

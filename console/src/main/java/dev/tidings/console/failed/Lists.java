@@ -29,7 +29,7 @@ final class Lists {
     }
 
     static Response discarded(Call call) {
-        var filter = Filters.of(call);
+        var filter = Filters.ofLetters(call);
         var page = Letters.Page.before(Filters.number(call, "before"), rows(call));
         return call.page("failed/discarded.jte", call.ask(service -> Letters.discarded(service, filter, page)));
     }
@@ -61,6 +61,12 @@ final class Lists {
     static Answers<HeldOutbox> outbox(Call call, int limit) throws SQLException {
         var text = Filters.position(call, "after");
         var after = text == null ? null : Filters.checked(() -> OutboxKey.parse(text));
-        return call.ask(service -> HeldOutbox.of(service, after, limit));
+        var filter = new HeldOutbox.Filter(
+                call.optional("type"),
+                call.optional("reason"),
+                call.choice("state", HeldOutbox.State.class),
+                Filters.age(call, "olderThan"),
+                Filters.age(call, "youngerThan"));
+        return call.ask(service -> HeldOutbox.of(service, filter, after, limit));
     }
 }

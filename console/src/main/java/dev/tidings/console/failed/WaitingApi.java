@@ -36,7 +36,7 @@ final class WaitingApi {
     private static void addRetries(Routes routes) {
         var summary =
                 "Lists messages that wait for a retry or behind others. If complete is false, only some were read.";
-        Filters.described(ApiLists.paged(routes.apiGet("retries", VIEWER, summary, WaitingApi::retries)))
+        Filters.described(Filters.NAMES, ApiLists.paged(routes.apiGet("retries", VIEWER, summary, WaitingApi::retries)))
                 .returns("{\"retries\": [{" + DeadLettersApi.MESSAGE + """
                     , "state": "RETRY", "dueAt": "2026-01-31T12:06:00Z"}], "waiting": 1, "underWay": 0, "behind": 0,
                       "stuck": 0, "suspect": 0, "next": 17, "complete": true, "outages": []}""");
@@ -57,8 +57,13 @@ final class WaitingApi {
     }
 
     private static void addOutbox(Routes routes) {
-        ApiLists.paged(routes.apiGet(
-                        "outbox", VIEWER, "Lists the outbox's rows that are given up or held.", WaitingApi::outbox))
+        Filters.described(
+                        Filters.OF_OUTBOX,
+                        ApiLists.paged(routes.apiGet(
+                                "outbox",
+                                VIEWER,
+                                "Lists the outbox's rows that are given up or held.",
+                                WaitingApi::outbox)))
                 .returns("{\"rows\": [{" + OUTGOING + """
                     , "key": "12-4711", "reason": "no queue is bound", "attempts": 3, "createdAt": "2026-01-30T12:00:00Z",
                       "givenUpAt": "2026-01-31T12:00:00Z"}], "held": 0, "givenUp": 1, "next": "12-4711", "complete": true,
@@ -84,7 +89,7 @@ final class WaitingApi {
     private static ApiEntry choosing(ApiEntry entry) {
         entry.field("numbers", "array", "The numbers of the messages, at most 1000.")
                 .field("all", "boolean", "true instead of numbers: all messages that the other fields select.");
-        for (var name : Filters.NAMES) entry.field(name, "string", "Only messages with this " + name + ".");
+        for (var name : Filters.NAMES) entry.field(name, "string", Filters.description(name));
         return entry.refuses(409, "Too many messages wait for one request.");
     }
 

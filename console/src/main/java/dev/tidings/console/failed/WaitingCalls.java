@@ -2,7 +2,6 @@ package dev.tidings.console.failed;
 
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Formats;
-import dev.tidings.console.web.Links;
 import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.Response;
 import dev.tidings.deadletter.UnhandledFilter;
@@ -58,14 +57,14 @@ final class WaitingCalls {
         if (count == 0)
             throw Refusal.conflict("No chosen message waits for its next attempt any more.", "Load the list again.");
         return call.done(
-                Filters.link("failed/retries", call.text("service"), Filters.of(call)),
+                Filters.link("failed/retries", call.text("service"), Filters.given(call, Filters.NAMES)),
                 result + Formats.plural(count, "message") + ".");
     }
 
     private static Response atOutbox(Call call, long count, String result) {
         if (count == 0) throw Refusal.conflict("No chosen row is given up any more.", "Load the list again.");
         return call.done(
-                Links.to("failed/outbox", "service", call.text("service")),
+                Filters.link("failed/outbox", call.text("service"), Filters.given(call, Filters.OF_OUTBOX)),
                 result + Formats.plural(count, "message") + ".");
     }
 
@@ -80,7 +79,10 @@ final class WaitingCalls {
     /** An empty selection never means all. A request changes no more messages than a page can count. */
     private static UnhandledFilter chosen(Call call) throws SQLException {
         var filter = Filters.of(call);
-        if (!call.all("numbers").isEmpty()) return filter.ids(numbers(call));
+        if (!call.all("numbers").isEmpty())
+            return filter.ids(numbers(call))
+                    .olderThan(null)
+                    .youngerThan(null); // a chosen row ages while its page is open
         if (!call.flag("all"))
             throw Refusal.badRequest(
                     "No message is chosen.", "Give their numbers, or all=true for all that the filter selects.");

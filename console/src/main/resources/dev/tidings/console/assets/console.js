@@ -133,12 +133,70 @@
     }
   }
 
+  // Changes only the white space between tokens. Printing a parsed value would round long numbers.
+  function indented(json) {
+    let depth = 0;
+    const newLine = () => '\n' + '  '.repeat(depth);
+    return json.replace(/"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, token => {
+      if (token === '{' || token === '[') {
+        depth++;
+        return token + newLine();
+      }
+      if (token === '}' || token === ']') {
+        depth--;
+        return newLine() + token;
+      }
+      if (token === ',') return token + newLine();
+      return token === ':' ? ': ' : token.trim();
+    });
+  }
+
+  function indent(editor) {
+    try {
+      JSON.parse(editor.value);
+      editor.value = indented(editor.value);
+    } catch (error) {
+      editor.setCustomValidity(`Only JSON can be indented. ${error.message}`);
+      editor.reportValidity();
+      for (const name of ['input', 'blur']) editor.addEventListener(name, () => editor.setCustomValidity(''), { once: true });
+    }
+  }
+
+  const boxesOf = master => [...master.form.elements]
+    .filter(box => box.type === 'checkbox' && box.name === master.dataset.selectAll && !box.disabled);
+
+  document.addEventListener('change', ({ target }) => {
+    if (target.matches('[data-select-all]')) for (const box of boxesOf(target)) box.checked = target.checked;
+    for (const master of all(document, '[data-select-all]')) {
+      const boxes = boxesOf(master);
+      const chosen = boxes.filter(box => box.checked).length;
+      master.checked = chosen > 0 && chosen === boxes.length;
+      master.indeterminate = chosen > 0 && chosen < boxes.length;
+    }
+  });
+
+  // The age counts by the browser's clock, which may differ from the server's.
+  const loaded = Date.now();
+
+  function showAge() {
+    const minutes = Math.floor((Date.now() - loaded) / 60000);
+    const age = minutes < 120 ? `${minutes} min ago` : `${Math.floor(minutes / 60)} h ago`;
+    for (const time of all(document, '[data-loaded]')) {
+      time.textContent = minutes < 1 ? 'less than a minute ago' : age;
+      time.toggleAttribute('data-old', minutes >= 1);
+    }
+  }
+
+  showAge();
+  setInterval(showAge, 5000);
+  document.addEventListener('visibilitychange', showAge);
+
   const clicks = {
     'data-opens': button => document.getElementById(button.dataset.opens).showModal(),
     'data-closes': button => button.closest('dialog').close(),
     'data-copy': copy,
     'data-back': () => history.back(),
-    'data-checks': box => document.getElementsByName(box.dataset.checks).forEach(each => { each.checked = box.checked; }),
+    'data-indents': button => indent(button.form.elements[button.dataset.indents]),
     'data-skip': (link, event) => {
       event.preventDefault();
       document.getElementById('main').focus();
@@ -153,8 +211,7 @@
   });
 
   document.addEventListener('close', event => {
-    const form = event.target.querySelector('form');
-    for (const field of form ? all(form, 'input:not([type="hidden"]), textarea') : []) {
+    for (const field of all(event.target, 'input:not([type="hidden"]), textarea')) {
       if (field.type === 'checkbox' || field.type === 'radio') field.checked = field.defaultChecked;
       else field.value = field.defaultValue;
     }

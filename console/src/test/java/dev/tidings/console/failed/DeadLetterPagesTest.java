@@ -29,8 +29,9 @@ class DeadLetterPagesTest {
         assertThat(causes.select("th a").eachText()).containsExactly("SQLException", "IOException");
         assertThat(causes.get(1).text()).contains("no room 60", "orders · mails", " 60 ");
         assertThat(causes.get(1).expectFirst("a:contains(Replay all)").attr("href"))
-                .isEqualTo("activity/new?service=orders&queue=mails&type=user.created&reason=handler-failed"
-                        + "&exception=java.io.IOException&verb=replay");
+                .startsWith("activity/new?service=orders&queue=mails&type=user.created&reason=handler-failed"
+                        + "&exception=java.io.IOException&cause=")
+                .endsWith("&verb=replay");
         var first = operator.click(causes.get(1).expectFirst("th a"));
         var chosen = operator.submit(first.expectFirst("#chosen-orders"), "verb", "discard", "id", 58, "id", 60);
         assertThat(chosen.ok().html().select("main").text()).contains("numbers 58, 60");
@@ -53,25 +54,17 @@ class DeadLetterPagesTest {
     }
 
     @Test
-    void a_cause_with_an_empty_type_offers_no_action_that_covers_other_types(TestConsole console) {
-        new FailedRows(console).dead(3, "mails", "java.io.IOException").set("type = '' where id = 1");
+    void an_action_on_a_cause_without_a_type_or_an_exception_covers_no_other_cause(TestConsole console) {
+        new FailedRows(console)
+                .dead(4, "mails", "java.io.IOException")
+                .set("type = '' where id = 1")
+                .set("exception = null where id = 2");
+        var operator = console.operator();
 
-        assertThat(console.operator()
-                        .page("failed")
-                        .select("#causes a:contains(Discard all)")
-                        .eachAttr("href"))
-                .singleElement()
-                .asString()
-                .contains("type=user.created");
-    }
-
-    @Test
-    void a_cause_whose_filter_selects_another_one_has_no_bulk_action(TestConsole console) {
-        new FailedRows(console).dead(2, "mails", "java.io.IOException").set("exception = null where id = 1");
-
-        var causes = console.operator().page("failed").select("#causes tbody tr");
-
-        assertThat(causes.select(".end").eachText()).containsExactly("Replay all Discard all", "Choose letters");
+        assertThat(operator.page("failed").select("#causes a:contains(Discard all)"))
+                .map(link -> operator.submit(operator.click(link).expectFirst("#count-form")))
+                .map(question -> question.html().select("#covered strong").text())
+                .containsExactly("2", "1", "1");
     }
 
     @Test

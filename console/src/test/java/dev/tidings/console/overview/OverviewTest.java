@@ -41,6 +41,7 @@ class OverviewTest {
 
         assertThat(page.select("#verdict h2").text()).isEqualTo("2 problems need you now");
         assertThat(page.select(".finding a").eachAttr("href"))
+                .map(address -> address.replaceFirst("&cause=.*", ""))
                 .containsExactly(
                         "sagas?service=orders&name=checkout&status=STUCK",
                         "events/projection?service=orders&name=summary",

@@ -8,6 +8,7 @@ import dev.tidings.operations.text.StorableText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -72,8 +73,15 @@ public final class AuditTrail {
             @Nullable String who,
             @Nullable String what,
             @Nullable String about,
-            @Nullable UUID job) {
+            @Nullable UUID job,
+            @Nullable Duration olderThan,
+            @Nullable Duration youngerThan) {
+
         public static final Filter ALL = new Filter(null, null, null, null);
+
+        public Filter(@Nullable String who, @Nullable String what, @Nullable String about, @Nullable UUID job) {
+            this(who, what, about, job, null, null);
+        }
     }
 
     /**
@@ -118,6 +126,12 @@ public final class AuditTrail {
             boolean leads = condition.hasIndex() && ofIndex.isEmpty();
             (leads ? indexed : matches).append(" and ").append(condition.sql());
             (leads ? ofIndex : ofMatches).add(value instanceof String text ? StorableText.escaped(text) : value);
+        }
+        for (var condition : List.of(
+                new Condition("at <=", filter.olderThan(), true), new Condition("at >", filter.youngerThan(), true))) {
+            if (!(condition.value() instanceof Duration age)) continue;
+            indexed.append(" and ").append(condition.sql()).append(" now() - ? * interval '1 ms'");
+            ofIndex.add(age.toMillis());
         }
         var arguments = new ArrayList<>(ofMatches);
         arguments.add(after == null ? "infinity" : after.at());

@@ -25,7 +25,10 @@ final class HeldRows implements Check {
         var groups = tables.held();
         long all = groups.stream().mapToLong(HeldBack::rows).sum();
         return groups.stream()
-                .map(rows -> rows.givenUp() ? givenUp(rows, all) : held(rows, all))
+                .map(rows -> (rows.givenUp() ? givenUp(rows, all) : held(rows, all))
+                        .where("type", rows.type())
+                        .where("reason", rows.reason())
+                        .where("state", rows.givenUp() ? "given-up" : "held"))
                 .toList();
     }
 
@@ -56,9 +59,14 @@ final class HeldRows implements Check {
         return "See the broker's policies and limits, and its log.";
     }
 
+    private static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
     private Finding givenUp(HeldBack rows, long all) {
         var table = tables.schema() + ".outbox";
-        var those = " where given_up_at is not null and type = '" + rows.type().replace("'", "''") + "'";
+        var those = " where given_up_at is not null and type = " + literal(rows.type()) + " and reason = "
+                + literal(rows.reason());
         return Finding.of(
                         TroubleKind.ROWS_GIVEN_UP,
                         rows.type(),

@@ -135,31 +135,32 @@ final class OverdueWork implements Check {
                         + ", the oldest for " + Ages.text(saga.age()) + ".");
     }
 
-    private Finding blocked(Found queue) {
-        return Finding.of(
-                        TroubleKind.SUBJECTS_BLOCKED,
-                        queue.name(),
-                        "queue " + queue.name(),
-                        "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
-                                + tables.countFound(queue.count()),
-                        "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
-                                + " dlq list --schema " + tables.schema() + " --queue " + queue.name() + " lists them.")
-                .saying("Dead letters block " + Sentences.count(queue.subjects(), "subject") + ", so "
+    private Finding blocked(Found queue) throws SQLException {
+        var blockers = Blockers.of(tables, queue, "DEAD");
+        return blockers.narrow(Finding.of(
+                TroubleKind.SUBJECTS_BLOCKED,
+                queue.name(),
+                "queue " + queue.name(),
+                "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
+                        + tables.countFound(queue.count()),
+                "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
+                        + " dlq list --schema " + tables.schema() + blockers.arguments() + " lists them."
+                        + blockers.caveat())).saying("Dead letters block " + Sentences.count(queue.subjects(), "subject") + ", so "
                         + Sentences.count(
                                 tables.countFound(queue.count()), "later message waits", "later messages wait")
                         + ".");
     }
 
-    private Finding late(Found queue) {
-        return Finding.of(
-                        TroubleKind.SUBJECTS_LATE,
-                        queue.name(),
-                        "queue " + queue.name(),
-                        "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
-                                + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
-                        "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema()
-                                + " --queue " + queue.name() + ". retries list shows the failures.")
-                .saying("Retries block " + Sentences.count(queue.subjects(), "subject") + ", so "
+    private Finding late(Found queue) throws SQLException {
+        var blockers = Blockers.of(tables, queue, "RETRY");
+        return blockers.narrow(Finding.of(
+                TroubleKind.SUBJECTS_LATE,
+                queue.name(),
+                "queue " + queue.name(),
+                "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
+                        + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
+                "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema()
+                        + blockers.arguments() + ". retries list shows the failures." + blockers.caveat())).saying("Retries block " + Sentences.count(queue.subjects(), "subject") + ", so "
                         + Sentences.count(
                                 tables.countFound(queue.count()), "later message waits", "later messages wait")
                         + ", the oldest for " + Ages.text(queue.age()) + ".");

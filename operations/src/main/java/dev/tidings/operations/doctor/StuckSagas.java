@@ -49,7 +49,7 @@ final class StuckSagas implements Check {
                                         .collect(Collectors.joining(", ")),
                         "Fix the reason, then run " + Tool.COMMAND + " saga resume ID --because TEXT --schema "
                                 + tables.schema()
-                                + " for each. Or do the step by hand, and run saga skip ID --because TEXT. saga list --status STUCK lists all.")
+                                + " for each, or with --all --name " + saga.name() + " in place of the ID. Or do the step by hand, and run saga skip ID --because TEXT. saga list --status STUCK --name " + saga.name() + " lists them.")
                 .saying(Sentences.count(count, "saga is", "sagas are") + " stuck."
                         + (latest.isEmpty()
                                 ? ""

@@ -1,13 +1,15 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.cause.Cause;
+import dev.tidings.operations.cause.LetterFilter;
+import dev.tidings.operations.failed.CauseScan;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.Tool;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Check that every message took effect or will be retried soon. */
 final class UnhandledMessages implements Check {
@@ -17,10 +19,8 @@ final class UnhandledMessages implements Check {
     /** The exception that refuses an id from before the retention. */
     private static final String FORGOTTEN = ".retention.ForgottenException";
 
-    private static final String DEAD = """
-        select queue, type, reason, exception, count(*)
-          from (select queue, type, reason, exception from {schema}.unhandled where state = 'DEAD' order by id desc limit ?) u
-         group by queue, type, reason, exception order by count(*) desc, queue, type, reason, exception""";
+    /** Comparing texts costs more than counting, so it stops earlier. */
+    private static final int MOST_TEXTS = 100_000;
 
     /** The orders are those of the indexes unhandled_failed and unhandled_behind. */
     private static final String RETRIES = """
@@ -30,13 +30,6 @@ final class UnhandledMessages implements Check {
                 (select came_at from {schema}.unhandled where state = 'BEHIND' order by queue, subject, id limit ?)) u""";
 
     private final Tables tables;
-
-    private record Group(
-            String queue,
-            @Nullable String type,
-            String reason,
-            @Nullable String exception,
-            long count) {}
 
     UnhandledMessages(Tables tables) {
         this.tables = tables;
@@ -49,41 +42,42 @@ final class UnhandledMessages implements Check {
 
     @Override
     public List<Finding> look() throws SQLException {
-        var groups = tables.service().query(DEAD, UnhandledMessages::group, tables.bound());
-        long all = groups.stream().mapToLong(Group::count).sum();
+        var groups = CauseScan.newest(tables.service(), LetterFilter.ALL, Math.min(tables.bound(), MOST_TEXTS));
+        long read = groups.stream().mapToLong(Cause::count).sum();
+        long all = read < MOST_TEXTS ? read : tables.bound();
         var findings = new ArrayList<Finding>();
-        for (var group : groups) findings.add(dead(group, all));
+        for (var group : groups)
+            findings.add(dead(group, all, group.isMixed() || groups.stream().anyMatch(group::differsOnlyInText)));
         var stuck = tables.troubles(TroubleKind.RETRIES_STUCK);
         findings.add(stuck.isEmpty() ? waiting() : stuck(stuck));
         return findings;
     }
 
-    private static Group group(ResultSet row) throws SQLException {
-        return new Group(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getLong(5));
-    }
-
-    private Finding dead(Group group, long all) {
+    private Finding dead(Cause group, long all, boolean needsText) {
         var exception = group.exception() == null ? "" : " " + group.exception();
         return Finding.of(
                         TroubleKind.DEAD_LETTERS,
                         group.queue(),
                         "queue " + group.queue(),
                         "dead letters" + (group.type() == null ? "" : " of " + group.type()) + ": "
-                                + tables.count(group.count(), all) + ", because: " + group.reason() + exception,
+                                + tables.count(group.count(), all) + ", because: " + group.reason() + exception
+                                + (needsText ? ": " + group.text() : ""),
                         remedy(group))
                 .where("type", group.type())
                 .where("reason", group.reason())
-                .where("exception", group.exception());
+                .where("exception", group.exception())
+                .where("cause", group.code());
     }
 
-    private String remedy(Group group) {
-        var options = " --schema " + tables.schema() + " --queue " + group.queue();
+    private String remedy(Cause group) {
+        var options = " --schema " + tables.schema() + " --queue " + group.queue() + " --cause " + group.code();
         var exception = group.exception();
         if (exception != null && exception.endsWith(FORGOTTEN))
             return "A replay does not help: the retention has deleted the records that detect their duplicates. "
-                    + Tool.COMMAND + " dlq list" + options + " says what to do for each. Then run dlq discard.";
+                    + Tool.COMMAND + " dlq list" + options
+                    + " says what to do for each. Then run dlq discard with the same options.";
         return "Fix the cause, then run " + Tool.COMMAND + " dlq replay" + options
-                + ". To give them up, run dlq discard instead. dlq list lists them.";
+                + ". To give them up, run dlq discard with the same options. dlq list lists them.";
     }
 
     /** @param stuck by queue. A row with a reason counts the messages whose attempt never ended */
@@ -100,7 +94,8 @@ final class UnhandledMessages implements Check {
                 "Start the services that subscribe to their queues. If they run, check their health for an open"
                         + " circuit breaker, and look for a pause. " + Tool.COMMAND + " retries list --schema "
                         + tables.schema()
-                        + " lists the messages.");
+                        + (queues.size() == 1 ? " --queue " + queues.getFirst() : "")
+                        + " shows when each retry was due.");
     }
 
     private Finding waiting() throws SQLException {

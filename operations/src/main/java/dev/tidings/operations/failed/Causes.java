@@ -1,12 +1,13 @@
 package dev.tidings.operations.failed;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
-import java.sql.ResultSet;
+import dev.tidings.operations.cause.Cause;
+import dev.tidings.operations.cause.CauseCode;
+import dev.tidings.operations.cause.CauseTally;
+import dev.tidings.operations.cause.LetterFilter;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ public record Causes(List<Cause> list, @Nullable Long unreadFrom, boolean isCut)
     private static final String BEYOND = """
         select id from {schema}.unhandled where state = 'DEAD' order by id desc offset %s limit 1""".formatted(NEWEST);
 
-    private static final String COLUMNS = "id, queue, type, subject, reason, exception, came_at, last_failure";
+    private static final String COLUMNS = "id, queue, type, subject, reason, exception, detail, came_at, last_failure";
 
     /**
      * The parts of "seen" do not overlap: the newest letters, the oldest ones up to "beyond", and those between them
@@ -53,55 +54,42 @@ public record Causes(List<Cause> list, @Nullable Long unreadFrom, boolean isCut)
             select * from oldest
             union all
             select {columns} from of_queues
-             where state = 'DEAD' and id <= (select beyond from given) and id > (select max(id) from oldest)),
-        causes as (
-            select queue, type, reason, exception, count(*), min(last_failure) as oldest, max(last_failure) as newest,
-                   max(id) as latest
-              from seen where {filter}
-             group by queue, type, reason, exception order by newest desc, latest desc limit {listed})
-        select c.*, (select left(detail, 300) from {schema}.unhandled where id = c.latest) as sample,
-               c.queue in (select queue from of_queues group by queue
-                            having count(*) < (select share from given)) as is_whole
-          from causes c order by newest desc, latest desc""".replace("{columns}", COLUMNS)
+             where state = 'DEAD' and id <= (select beyond from given) and id > (select max(id) from oldest))
+        select {tally}, queue in (select queue from of_queues group by queue
+                                  having count(*) < (select share from given)) as is_whole
+          from seen where {filter} group by {cause}""".replace("{columns}", COLUMNS)
             .replace("{oldest}", String.valueOf(OLDEST))
             .replace("{newest}", String.valueOf(NEWEST))
-            .replace("{listed}", String.valueOf(LISTED + 1));
+            .replace("{tally}", CauseTally.COLUMNS)
+            .replace("{cause}", CauseCode.COLUMNS);
 
-    public static Causes of(Service service, UnhandledFilter filter) throws SQLException {
+    public static Causes of(Service service, LetterFilter filter) throws SQLException {
         // The planner cannot see the limits, and would have the query compiled for longer than it runs.
         return ByIndex.read(service, bound -> read(bound, filter));
     }
 
-    private static Causes read(Service service, UnhandledFilter filter) throws SQLException {
+    private static Causes read(Service service, LetterFilter filter) throws SQLException {
         long beyond = service.query(BEYOND, row -> row.getLong(1)).stream()
                 .findFirst()
                 .orElse(0L);
-        var queue = filter.queue();
+        var queue = filter.conditions().queue();
         var queues = beyond == 0
                 ? List.<String>of()
                 : queue == null ? Rows.queues(service) : List.of(Condition.storable(queue));
         int share = Math.max(LEAST_OF_A_QUEUE, Rows.COUNTED / Math.max(1, queues.size()));
-        var condition = new Condition(filter);
-        var causes = service.query(
+        var condition = new Condition(filter.conditions());
+        var tally = new CauseTally(filter.cause());
+        service.query(
                 condition.in(GROUPS),
-                row -> cause(row, beyond == 0),
+                row -> tally.add(row, beyond == 0 || row.getBoolean("is_whole")),
                 condition.after(beyond, queues.toArray(String[]::new), share));
+        var causes = tally.causes().stream()
+                .sorted(Comparator.comparing(Cause::newest)
+                        .thenComparingLong(Cause::latest)
+                        .reversed())
+                .toList();
         boolean isWhole = beyond == 0 || (queue != null && Letters.isSmall(service, queue));
         return new Causes(causes.stream().limit(LISTED).toList(), isWhole ? null : beyond, causes.size() > LISTED);
-    }
-
-    private static Cause cause(ResultSet row, boolean areAllRead) throws SQLException {
-        return new Cause(
-                row.getString("queue"),
-                row.getString("type"),
-                row.getString("reason"),
-                row.getString("exception"),
-                row.getLong("count"),
-                areAllRead || row.getBoolean("is_whole"),
-                requireNonNull(Rows.time(row, "oldest")),
-                requireNonNull(Rows.time(row, "newest")),
-                row.getString("sample"),
-                row.getLong("latest"));
     }
 
     /** Returns whether the counts are those of all letters that the filter selects. */
@@ -111,11 +99,6 @@ public record Causes(List<Cause> list, @Nullable Long unreadFrom, boolean isCut)
 
     public long count() {
         return list.stream().mapToLong(Cause::count).sum();
-    }
-
-    /** Returns whether a filter for the cause would also select letters of another listed cause. */
-    public boolean overlaps(Cause cause) {
-        return list.stream().anyMatch(other -> !other.equals(cause) && cause.covers(other));
     }
 
     /** Returns the position at which a list finds the cause at once: null if it is among the newest letters. */

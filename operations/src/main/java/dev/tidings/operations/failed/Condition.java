@@ -12,6 +12,15 @@ final class Condition {
     private final StringBuilder sql = new StringBuilder("true");
     private final List<Object> arguments = new ArrayList<>();
 
+    /** Selects rows of the outbox instead. */
+    Condition(HeldOutbox.Filter filter) {
+        andText("type = ?", filter.type());
+        andText("reason = ?", filter.reason());
+        if (filter.state() != null) and("(given_up_at is null) = ?", filter.state() == HeldOutbox.State.HELD);
+        andAge("created_at <=", filter.olderThan());
+        andAge("created_at >", filter.youngerThan());
+    }
+
     Condition(UnhandledFilter filter) {
         var ids = filter.ids();
         if (ids != null) and("id = any(?)", ids.stream().mapToLong(id -> id).toArray());
@@ -20,8 +29,8 @@ final class Condition {
         andText("subject = ?", filter.subject());
         andText("reason = ?", filter.reason());
         andText("? in (exception, split_part(exception, '.', -1))", filter.exception());
-        andAge("<=", filter.olderThan());
-        andAge(">", filter.youngerThan());
+        andAge("coalesce(last_failure, came_at) <=", filter.olderThan());
+        andAge("coalesce(last_failure, came_at) >", filter.youngerThan());
     }
 
     private void andText(String part, @Nullable String text) {
@@ -29,8 +38,7 @@ final class Condition {
     }
 
     private void andAge(String comparison, @Nullable Duration age) {
-        if (age != null)
-            and("coalesce(last_failure, came_at) " + comparison + " now() - ? * interval '1 ms'", age.toMillis());
+        if (age != null) and(comparison + " now() - ? * interval '1 ms'", age.toMillis());
     }
 
     private void and(String part, Object argument) {

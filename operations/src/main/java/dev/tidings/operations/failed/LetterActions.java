@@ -55,6 +55,8 @@ public final class LetterActions {
         if (letter.version() != version || letter.facts().discarded() != null) return Outcome.OUTDATED;
         var body = EditableBody.of(content).with(text);
         if (body.isEmpty()) return replay(letter, version, why);
+        EditedIdentity.requireSame(
+                letter.facts(), content.properties(), content.body().start(), body.get());
         long id = letter.facts().id();
         long count = service.act(
                 new Action(who, "dlq replay", about(letter) + ", with an edited body", why),

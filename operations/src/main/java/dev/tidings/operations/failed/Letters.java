@@ -1,8 +1,8 @@
 package dev.tidings.operations.failed;
 
 import dev.tidings.deadletter.DeadLetter;
-import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.LetterFilter;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,24 +57,23 @@ public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasSto
         }
     }
 
-    public static Letters dead(Service service, UnhandledFilter filter, Page page) throws SQLException {
+    public static Letters dead(Service service, LetterFilter filter, Page page) throws SQLException {
         return of(service, "DEAD", filter, page);
     }
 
-    public static Letters discarded(Service service, UnhandledFilter filter, Page page) throws SQLException {
+    public static Letters discarded(Service service, LetterFilter filter, Page page) throws SQLException {
         return of(service, "DISCARDED", filter, page);
     }
 
-    private static Letters of(Service service, String state, UnhandledFilter filter, Page page) throws SQLException {
-        var condition = new Condition(filter);
-        var queue = filter.queue();
+    private static Letters of(Service service, String state, LetterFilter filter, Page page) throws SQLException {
+        var queue = filter.conditions().queue();
         boolean isSmall = queue != null && isSmall(service, queue);
-        var found = service.query(
-                condition.in(page.in(isSmall ? OF_QUEUE : OF_ALL).replace("{state}", state)),
-                Rows::letter,
-                queue != null && isSmall
-                        ? condition.after(Condition.storable(queue), page.position())
-                        : condition.after(page.position()));
+        var condition = new Condition(filter.conditions());
+        var sql = condition.in(isSmall ? OF_QUEUE : OF_ALL).replace("{state}", state);
+        var arguments = queue != null && isSmall
+                ? condition.after(Condition.storable(queue), page.position())
+                : condition.after(page.position());
+        var found = matching(service, sql, arguments, filter, page);
         if (found.size() > page.limit())
             return new Letters(
                     found.subList(0, page.limit()), found.get(page.limit() - 1).id(), false);
@@ -82,6 +81,20 @@ public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasSto
         var edge =
                 service.query(page.in(LAST_SEARCHED).replace("{state}", state), row -> row.getLong(1), page.position());
         return edge.size() < 2 ? new Letters(found, null, false) : new Letters(found, edge.getFirst(), true);
+    }
+
+    /** SQL does not know causes. So this reads more and more letters, until it has one beyond the page. */
+    private static List<DeadLetter> matching(
+            Service service, String sql, Object[] arguments, LetterFilter filter, Page page) throws SQLException {
+        for (int limit = page.limit(); ; limit = 15 * (limit + 1)) {
+            var read = service.query(
+                    new Page(page.isNewestFirst(), page.position(), limit).in(sql), Rows::letter, arguments);
+            var found = read.stream()
+                    .filter(filter::hasCauseOf)
+                    .limit(page.limit() + 1L)
+                    .toList();
+            if (found.size() > page.limit() || read.size() <= limit) return found;
+        }
     }
 
     /** Returns whether the queue has so few rows, in any state, that a page may read all of them. */

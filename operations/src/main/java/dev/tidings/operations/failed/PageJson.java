@@ -3,7 +3,6 @@ package dev.tidings.operations.failed;
 import static dev.tidings.operations.failed.UnhandledJson.text;
 import static dev.tidings.operations.failed.UnhandledJson.time;
 
-import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,12 +14,10 @@ public final class PageJson {
     private PageJson() {}
 
     public static ObjectNode of(Causes causes) {
-        var root = UnhandledJson.groups(List.copyOf(causes.list()));
+        var root = UnhandledJson.groups(causes.list());
         for (int i = 0; i < causes.list().size(); i++) {
             var cause = causes.list().get(i);
-            ((ObjectNode) root.path("groups").path(i))
-                    .put("exact", cause.isExact())
-                    .put("sample", cause.sample());
+            ((ObjectNode) root.path("groups").path(i)).put("exact", cause.isExact());
         }
         return root.put("complete", causes.isComplete());
     }

@@ -1,11 +1,11 @@
 package dev.tidings.operations.failed;
 
 import dev.tidings.deadletter.DeadLetter;
-import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.KeptMessage;
 import dev.tidings.deadletter.LastFailure;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.operations.cause.Cause;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class UnhandledJson {
         return root;
     }
 
-    public static ObjectNode groups(List<DeadLetterGroup> groups) {
+    public static ObjectNode groups(List<Cause> groups) {
         var root = JSON.createObjectNode();
         var array = root.putArray("groups");
         for (var group : groups) {
@@ -39,6 +39,7 @@ public final class UnhandledJson {
             text(node, "exception", group.exception());
             node.put("oldest", group.oldest().toString());
             node.put("newest", group.newest().toString());
+            node.put("cause", group.code()).put("mixed", group.isMixed()).put("sample", group.sample());
         }
         return root;
     }

@@ -1,8 +1,8 @@
 package dev.tidings.operations.job;
 
 import dev.tidings.deadletter.ReplayPace;
-import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.LetterFilter;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
@@ -22,7 +22,7 @@ public final class AttendedJob {
     private AttendedJob() {}
 
     /** Returns the job when it is done, has stopped or was cancelled. If no letter matches, it has only counted. */
-    public static Job run(Service service, Verb verb, UnhandledFilter filter, String who, String why, ReplayPace pace)
+    public static Job run(Service service, Verb verb, LetterFilter filter, String who, String why, ReplayPace pace)
             throws SQLException, InterruptedException {
         var id = UUID.randomUUID();
         var jobs = new Jobs(service);

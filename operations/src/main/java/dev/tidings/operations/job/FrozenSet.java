@@ -1,8 +1,14 @@
 package dev.tidings.operations.job;
 
+import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.Cause;
+import dev.tidings.operations.cause.CauseCode;
+import dev.tidings.operations.cause.CauseTally;
+import dev.tidings.operations.cause.LetterFilter;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +34,7 @@ final class FrozenSet {
                   where u.state = 'DEAD' and u.last_failure <= j.as_of - coalesce(j.older_than_ms, 0) * interval '1 ms'
                     and (j.younger_than_ms is null or u.last_failure > j.as_of - j.younger_than_ms * interval '1 ms')
                     and (j.queue is null or u.queue = j.queue) and (j.type is null or u.type = j.type)
-                    and (j.subject is null or u.subject = j.subject) and (j.reason is null or u.reason = j.reason)
+                    and (j.subject is null or u.subject = j.subject) and {reason}
                     and (j.exception is null or u.exception = j.exception
                          or right(u.exception, length(j.exception) + 1) = '.' || j.exception and strpos(j.exception, '.') = 0)),
              kept as (insert into {schema}.operator_job_letters select j.id, j.total, f.ids from j, found f where f.size > 0)
@@ -39,14 +45,35 @@ final class FrozenSet {
                moved_at = clock_timestamp(), due_at = clock_timestamp(), errors = 0, error = null
           from found f where job.id = (select id from j)""".replace("{size}", String.valueOf(PAGE));
 
-    private static final String COUNT_BY_FILTER = COUNT.replace("{page}", """
-        select id, state, queue, type, subject, reason, exception, last_failure from {schema}.unhandled
-         where state = 'DEAD' and id > (select counted_to from j) order by id limit\s""" + PAGE);
+    private static final String PAGE_BY_FILTER = """
+        select id, state, queue, type, subject, reason, exception, detail, last_failure from {schema}.unhandled
+         where state = 'DEAD' and id > (select counted_to from j) order by id limit\s""" + PAGE;
 
-    private static final String COUNT_BY_IDS = COUNT.replace("{page}", """
-        select chosen.id, u.state, u.queue, u.type, u.subject, u.reason, u.exception, u.last_failure
+    private static final String PAGE_BY_IDS = """
+        select chosen.id, u.state, u.queue, u.type, u.subject, u.reason, u.exception, u.detail, u.last_failure
           from (select i as id from j, unnest(j.ids) i where i > j.counted_to order by i limit {size}) chosen
-               left join lateral (select * from {schema}.unhandled where id = chosen.id limit 1) u on true""".replace("{size}", String.valueOf(PAGE)));
+               left join lateral (select * from {schema}.unhandled where id = chosen.id limit 1) u on true""".replace("{size}", String.valueOf(PAGE));
+
+    /** A page whose causes were judged before, because SQL does not know them. Other letters have only their id. */
+    private static final String JUDGED_PAGE = """
+        select judged.id, u.state, u.queue, u.type, u.subject, u.exception, u.last_failure
+          from unnest(?::bigint[], ?::boolean[]) judged (id, matches)
+               left join lateral (select * from {schema}.unhandled where id = judged.id and matches limit 1) u on true""";
+
+    private static final String WITH_JOB = "with j as materialized (select * from {schema}.operator_job where id = ?) ";
+
+    /**
+     * The column {@code reason} also holds the cause, after this mark. A console of an earlier release may run a step of
+     * the count. It then matches no letter, whereas it would ignore another column and count all causes.
+     */
+    private static final String CAUSE_MARK = "\ncause ";
+
+    private static final String CAUSES = """
+        select %s
+          from (select unnest(ids) as number from {schema}.operator_job_letters where job = ? and place < 10000
+                 limit 10000) counted,
+               lateral (select * from {schema}.unhandled where id = number limit 1) u
+         where state = 'DEAD' group by %s""".formatted(CauseTally.COLUMNS, CauseCode.COLUMNS);
 
     /** Selects ids from a place on. The slice ends with its row, so it may be shorter than asked for. */
     private static final String SLICE = """
@@ -82,8 +109,43 @@ final class FrozenSet {
         this.job = job;
     }
 
+    static @Nullable String storedReason(LetterFilter filter) {
+        var reason = filter.conditions().reason();
+        return filter.cause() == null ? reason : Objects.toString(reason, "") + CAUSE_MARK + filter.cause();
+    }
+
     void countNextPage(boolean byIds) throws SQLException {
-        service.update(byIds ? COUNT_BY_IDS : COUNT_BY_FILTER, job);
+        var page = byIds ? PAGE_BY_IDS : PAGE_BY_FILTER;
+        var stored = service.query(WITH_JOB + "select coalesce(reason, '') from j", row -> row.getString(1), job)
+                .getFirst()
+                .split(CAUSE_MARK, 2);
+        if (stored.length == 2) countCause(page, stored[0], stored[1]);
+        else
+            service.update(
+                    COUNT.replace("{page}", page).replace("{reason}", "(j.reason is null or u.reason = j.reason)"),
+                    job);
+    }
+
+    private void countCause(String page, String reason, String cause) throws SQLException {
+        record Judged(long id, boolean matches) {}
+        var judged = service.query(
+                WITH_JOB + page,
+                row -> new Judged(
+                        row.getLong("id"),
+                        (reason.isEmpty() || reason.equals(row.getString("reason")))
+                                && CauseCode.of(row).startsWith(cause)),
+                job);
+        service.update(
+                COUNT.replace("{page}", JUDGED_PAGE).replace("{reason}", "true"),
+                job,
+                judged.stream().mapToLong(Judged::id).toArray(),
+                judged.stream().map(Judged::matches).toArray(Boolean[]::new));
+    }
+
+    List<Cause> causes() throws SQLException {
+        var tally = new CauseTally(null);
+        ByIndex.read(service, bound -> bound.query(CAUSES, row -> tally.add(row, true), job));
+        return tally.causes();
     }
 
     /** Returns 1 to {@code most} ids, from a place within the set. */

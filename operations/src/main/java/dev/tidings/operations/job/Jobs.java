@@ -6,6 +6,8 @@ import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.audit.JobEntries;
+import dev.tidings.operations.cause.Cause;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.job.Job.State;
 import dev.tidings.operations.text.StorableText;
 import java.sql.SQLException;
@@ -68,7 +70,7 @@ public final class Jobs {
      * @param id chosen by the caller, so that a repeated request finds its job
      * @throws JobConflictException if a job with this id is about something else
      */
-    public Job count(UUID id, Verb verb, UnhandledFilter filter, String who) throws SQLException {
+    public Job count(UUID id, Verb verb, LetterFilter filter, String who) throws SQLException {
         // A runner that saw the new job first would take its step, and leave this request without a count.
         service.inTransaction(bound -> {
             bound.query(Step.IMPATIENT, row -> true);
@@ -82,8 +84,14 @@ public final class Jobs {
         return job;
     }
 
-    void create(UUID id, Verb verb, UnhandledFilter filter, String who, boolean attended) throws SQLException {
-        var action = new Action(who, verb.command(), Selection.inWords(filter), "");
+    /** Does the same for letters of any cause. */
+    public Job count(UUID id, Verb verb, UnhandledFilter filter, String who) throws SQLException {
+        return count(id, verb, LetterFilter.of(filter), who);
+    }
+
+    void create(UUID id, Verb verb, LetterFilter chosen, String who, boolean attended) throws SQLException {
+        var action = new Action(who, verb.command(), Selection.inWords(chosen), "");
+        var filter = chosen.conditions();
         var ids = filter.ids();
         service.update(
                 CREATE,
@@ -95,7 +103,7 @@ public final class Jobs {
                 filter.queue(),
                 filter.type(),
                 filter.subject(),
-                filter.reason(),
+                FrozenSet.storedReason(chosen),
                 filter.exception(),
                 millis(filter.olderThan()),
                 millis(filter.youngerThan()),
@@ -200,6 +208,11 @@ public final class Jobs {
         if (why.length() > Action.LONGEST_WHY)
             throw new IllegalArgumentException(
                     "The reason has " + why.length() + " characters. Shorten it to " + Action.LONGEST_WHY + ".");
+    }
+
+    /** Returns the causes of the first letters that a job has counted, up to 10,000 of them. */
+    public List<Cause> causes(UUID id) throws SQLException {
+        return new FrozenSet(service, id).causes();
     }
 
     public Optional<Job> find(UUID id) throws SQLException {

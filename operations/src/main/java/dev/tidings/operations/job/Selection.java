@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Action;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.StorableText;
 import java.time.Duration;
@@ -21,6 +22,11 @@ public final class Selection {
 
     /** Returns, for example, {@code queue mails.queue, exception IOException}. */
     public static String inWords(UnhandledFilter filter) {
+        return inWords(LetterFilter.of(filter));
+    }
+
+    public static String inWords(LetterFilter chosen) {
+        var filter = chosen.conditions();
         var parts = new ArrayList<String>();
         if (filter.ids() != null) parts.add(ids(filter.ids()));
         add(parts, "queue", filter.queue());
@@ -28,6 +34,7 @@ public final class Selection {
         add(parts, "subject", filter.subject());
         add(parts, "reason", filter.reason());
         add(parts, "exception", filter.exception());
+        add(parts, "cause", chosen.cause());
         add(parts, "older than", age(filter.olderThan()));
         add(parts, "younger than", age(filter.youngerThan()));
         return parts.isEmpty() ? "all dead letters" : StorableText.cut(String.join(", ", parts), Action.LONGEST_ABOUT);

@@ -81,7 +81,8 @@ class CheckupTest {
                         "dead letters of user.created: at least 9999, because: malformed",
                         "dead letters of user.created: at least 1, because: malformed");
         assertThat(findings.getLast().page())
-                .isEqualTo("failed?service=shop+%26+co&queue=bills%2F%E2%82%AC&type=user.created&reason=malformed");
+                .startsWith(
+                        "failed?service=shop+%26+co&queue=bills%2F%E2%82%AC&type=user.created&reason=malformed&cause=");
     }
 
     @Test

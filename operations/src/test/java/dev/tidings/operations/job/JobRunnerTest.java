@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.operations.OwnService;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.job.Job.Cause;
 import dev.tidings.operations.job.Job.State;
 import dev.tidings.postgres.PostgresStore;
@@ -64,7 +65,7 @@ class JobRunnerTest {
     @Test
     void the_job_of_a_killed_command_continues_only_on_request() throws SQLException {
         own.dead(2);
-        jobs().create(id, Verb.DISCARD, ALL.subject("user-1"), "ada", true);
+        jobs().create(id, Verb.DISCARD, LetterFilter.of(ALL.subject("user-1")), "ada", true);
         Step.run(own.service(), id, true);
         jobs().begin(id, "ada", "obsolete", ReplayPace.DEFAULT);
         own.execute("update {schema}.operator_job set moved_at = now() - interval '1 min'");
