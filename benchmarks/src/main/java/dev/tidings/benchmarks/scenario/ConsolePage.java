@@ -24,7 +24,15 @@ record ConsolePage(String name, String address, String proof, int tabs) {
     /** A deep page begins in the middle of the largest service's rows. */
     static List<ConsolePage> all(TroubledServices rows) {
         long unit = rows.unit();
-        return Stream.of(sampled(), failed(unit), messages(unit), sagas(unit), events(unit), activity(unit))
+        return Stream.of(
+                        sampled(),
+                        failed(unit),
+                        messages(unit),
+                        found(unit),
+                        trends(),
+                        sagas(unit),
+                        events(unit),
+                        activity(unit))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -64,6 +72,23 @@ record ConsolePage(String name, String address, String proof, int tabs) {
                 new ConsolePage("search, a subject", "message?id=order-" + unit, "order.packed"),
                 new ConsolePage("search, a dead letter", "message?id=" + id(1, 15 * unit), "was refused"),
                 new ConsolePage("search, nothing", "message?id=unknown-id", "unknown-id"));
+    }
+
+    private static List<ConsolePage> found(long unit) {
+        var find = "message/find?list=true&text=";
+        return List.of(
+                new ConsolePage("find, the start of an id", find + id(3, unit).substring(0, 35), "in the history"),
+                new ConsolePage("find, an error", find + "was+refused", "failed/orders/"),
+                new ConsolePage("find, a body", find + "xxxx", "failed/orders/"),
+                new ConsolePage("find, nothing", find + "ada%40example.org", "Nothing found"));
+    }
+
+    private static List<ConsolePage> trends() {
+        return List.of(
+                new ConsolePage("trends", "trends", "The peak was"),
+                new ConsolePage("trends, a week", "trends?period=week", "The peak was"),
+                new ConsolePage(
+                        "trends, a queue", "trends?period=day&service=orders&queue=orders.paid", "The peak was"));
     }
 
     private static List<ConsolePage> sagas(long unit) {

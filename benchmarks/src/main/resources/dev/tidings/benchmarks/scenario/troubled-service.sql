@@ -109,3 +109,9 @@ select 'urn:{schema}', 'order.' || q, 'event', 'order.events', 'order.' || q, tr
 insert into {schema}.service_saga_step (saga, version, position, step, stage, command, compensation, is_conditional)
 select saga, 1, position, step, position, step || '.take', step || '.return', false
   from unnest(array['checkout', 'refund']) saga, (values (0, 'goods'), (1, 'money')) s (position, step)
+
+-- The counts of two weeks.
+insert into {schema}.service_trend
+select minutes, date_bin(minutes * interval '1 minute', now(), 'epoch') - n * minutes * interval '1 minute',
+       coalesce('{schema}.' || q, ''), 1000 + n, n % 7, n % 3, 100 * n, false
+  from unnest(array[1, 30, 180]) minutes, generate_series(0, 119) n, unnest(array[null, 'placed', 'paid', 'packed', 'returned']) q
