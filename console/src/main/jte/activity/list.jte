@@ -13,7 +13,7 @@
     @template.ui.field(name = "who", label = "Who", value = view.query("who"))
     @template.ui.field(name = "what", label = "Action", value = view.query("what"), placeholder = "dlq replay")
     @template.ui.field(name = "about", label = "About", value = view.query("about"), placeholder = "part of the text")
-    @template.failed.ages(view = view, event = "Done")
+    @template.ui.ages(view = view, younger = "Done in the last")
   `)
   @template.ui.live(view = view, seconds = model.isMoving() ? 2 : 5, active = isLive, content = @`
     @template.ui.outages(outages = model.outages())

@@ -34,7 +34,7 @@
           @for(var state : List.of("held", "given-up"))<option value="${state}" selected="${state.equalsIgnoreCase(view.query("state"))}">${state.replace('-', ' ')}</option>@endfor
         </select></label>
       @endif
-      @if(fields.contains("olderThan"))@template.failed.ages(view = view, event = current.equals("failed/outbox") ? "Stored" : "Failed")@endif
+      @if(fields.contains("olderThan"))@template.ui.ages(view = view, younger = current.equals("failed/outbox") ? "Stored in the last" : "Failed in the last")@endif
     `)
   @endif
 </div>

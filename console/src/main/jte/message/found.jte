@@ -11,7 +11,7 @@
       @template.ui.hidden(name = "text", value = model.text())
       @template.ui.hidden(name = "list", value = true)
       @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
-      @template.sagas.ages(view = view)
+      @template.ui.ages(view = view)
     `)
   @endif
   @template.ui.outages(outages = model.outages())

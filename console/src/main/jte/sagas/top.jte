@@ -16,5 +16,5 @@
   @if(!status.isEmpty())@template.ui.hidden(name = "status", value = status)@endif
   @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
   @template.ui.field(name = "name", label = "Saga", value = view.query("name"))
-  @if(!status.isEmpty())@template.sagas.ages(view = view, younger = "Changed within", older = "Unchanged for")@endif
+  @if(!status.isEmpty())@template.ui.ages(view = view, younger = "Changed within", older = "Unchanged for")@endif
 `)

@@ -3,7 +3,7 @@ package dev.tidings.console.activity;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.console.failed.Filters;
+import dev.tidings.console.web.AgeFilter;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Refusal;
 import dev.tidings.operations.audit.AuditTrail;
@@ -58,8 +58,8 @@ public record ActivityPage(List<Job> jobs, AuditTrail.Page trail, boolean isFilt
                 call.optional("what"),
                 call.optional("about"),
                 job,
-                Filters.age(call, "olderThan"),
-                Filters.age(call, "youngerThan"));
+                AgeFilter.of(call).olderThan(),
+                AgeFilter.of(call).youngerThan());
     }
 
     static @Nullable Place after(Call call) {

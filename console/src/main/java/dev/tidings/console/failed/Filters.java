@@ -1,5 +1,6 @@
 package dev.tidings.console.failed;
 
+import dev.tidings.console.web.AgeFilter;
 import dev.tidings.console.web.ApiEntry;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Links;
@@ -7,9 +8,7 @@ import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.View;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.cause.LetterFilter;
-import dev.tidings.operations.text.Ages;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -41,8 +40,8 @@ public final class Filters {
                 .exception(call.optional("exception"))
                 .subject(call.optional("subject"))
                 .ids(only(call))
-                .olderThan(age(call, "olderThan"))
-                .youngerThan(age(call, "youngerThan"));
+                .olderThan(AgeFilter.of(call).olderThan())
+                .youngerThan(AgeFilter.of(call).youngerThan());
     }
 
     public static LetterFilter ofLetters(Call call) {
@@ -64,15 +63,6 @@ public final class Filters {
                             .collect(Collectors.toSet());
         } catch (NumberFormatException e) {
             throw Refusal.badRequest("The value of only must be numbers with commas, such as 17,18.", "Correct it.");
-        }
-    }
-
-    public static @Nullable Duration age(Call call, String name) {
-        var text = call.optional(name);
-        try {
-            return text == null ? null : Ages.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw Refusal.badRequest("The value of " + name + " is not valid: " + e.getMessage() + ".", "Correct it.");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.tidings.console.failed;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.tidings.console.web.AgeFilter;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Response;
 import dev.tidings.operations.failed.HeldOutbox;
@@ -65,8 +66,8 @@ final class Lists {
                 call.optional("type"),
                 call.optional("reason"),
                 call.choice("state", HeldOutbox.State.class),
-                Filters.age(call, "olderThan"),
-                Filters.age(call, "youngerThan"));
+                AgeFilter.of(call).olderThan(),
+                AgeFilter.of(call).youngerThan());
         return call.ask(service -> HeldOutbox.of(service, filter, after, limit));
     }
 }

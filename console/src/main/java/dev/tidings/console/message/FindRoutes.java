@@ -1,6 +1,6 @@
 package dev.tidings.console.message;
 
-import dev.tidings.console.sagas.AgeFilter;
+import dev.tidings.console.web.AgeFilter;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Json;
 import dev.tidings.console.web.Refusal;

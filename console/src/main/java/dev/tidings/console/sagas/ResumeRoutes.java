@@ -1,5 +1,6 @@
 package dev.tidings.console.sagas;
 
+import dev.tidings.console.web.AgeFilter;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Formats;
 import dev.tidings.console.web.Links;

@@ -2,6 +2,7 @@ package dev.tidings.console.sagas;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tidings.console.web.AgeFilter;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Context;
 import dev.tidings.console.web.Refusal;

@@ -1,7 +1,5 @@
-package dev.tidings.console.sagas;
+package dev.tidings.console.web;
 
-import dev.tidings.console.web.Call;
-import dev.tidings.console.web.Refusal;
 import dev.tidings.operations.AgeRange;
 import dev.tidings.operations.text.Ages;
 import java.time.Duration;
@@ -14,13 +12,18 @@ public final class AgeFilter {
 
     public static AgeRange of(Call call) {
         try {
-            return new AgeRange(age(call.optional("youngerThan")), age(call.optional("olderThan")));
+            return new AgeRange(age(call, "youngerThan"), age(call, "olderThan"));
         } catch (IllegalArgumentException e) {
             throw Refusal.badRequest(String.valueOf(e.getMessage()), "Choose other ages.");
         }
     }
 
-    private static @Nullable Duration age(@Nullable String text) {
-        return text == null ? null : Ages.parse(text);
+    private static @Nullable Duration age(Call call, String name) {
+        var text = call.optional(name);
+        try {
+            return text == null ? null : Ages.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw Refusal.badRequest("The value of " + name + " is not valid: " + e.getMessage() + ".", "Correct it.");
+        }
     }
 }

@@ -138,14 +138,15 @@ final class OverdueWork implements Check {
     private Finding blocked(Found queue) throws SQLException {
         var blockers = Blockers.of(tables, queue, "DEAD");
         return blockers.narrow(Finding.of(
-                TroubleKind.SUBJECTS_BLOCKED,
-                queue.name(),
-                "queue " + queue.name(),
-                "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
-                        + tables.countFound(queue.count()),
-                "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
-                        + " dlq list --schema " + tables.schema() + blockers.arguments() + " lists them."
-                        + blockers.caveat())).saying("Dead letters block " + Sentences.count(queue.subjects(), "subject") + ", so "
+                        TroubleKind.SUBJECTS_BLOCKED,
+                        queue.name(),
+                        "queue " + queue.name(),
+                        "subjects blocked by a dead letter: " + queue.subjects() + "; messages that wait for it: "
+                                + tables.countFound(queue.count()),
+                        "Replay or discard these dead letters; the waiting messages then follow. " + Tool.COMMAND
+                                + " dlq list --schema " + tables.schema() + blockers.arguments() + " lists them."
+                                + blockers.caveat()))
+                .saying("Dead letters block " + Sentences.count(queue.subjects(), "subject") + ", so "
                         + Sentences.count(
                                 tables.countFound(queue.count()), "later message waits", "later messages wait")
                         + ".");
@@ -154,13 +155,14 @@ final class OverdueWork implements Check {
     private Finding late(Found queue) throws SQLException {
         var blockers = Blockers.of(tables, queue, "RETRY");
         return blockers.narrow(Finding.of(
-                TroubleKind.SUBJECTS_LATE,
-                queue.name(),
-                "queue " + queue.name(),
-                "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
-                        + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
-                "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema()
-                        + blockers.arguments() + ". retries list shows the failures." + blockers.caveat())).saying("Retries block " + Sentences.count(queue.subjects(), "subject") + ", so "
+                        TroubleKind.SUBJECTS_LATE,
+                        queue.name(),
+                        "queue " + queue.name(),
+                        "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
+                                + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
+                        "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema()
+                                + blockers.arguments() + ". retries list shows the failures." + blockers.caveat()))
+                .saying("Retries block " + Sentences.count(queue.subjects(), "subject") + ", so "
                         + Sentences.count(
                                 tables.countFound(queue.count()), "later message waits", "later messages wait")
                         + ", the oldest for " + Ages.text(queue.age()) + ".");

@@ -49,7 +49,9 @@ final class StuckSagas implements Check {
                                         .collect(Collectors.joining(", ")),
                         "Fix the reason, then run " + Tool.COMMAND + " saga resume ID --because TEXT --schema "
                                 + tables.schema()
-                                + " for each, or with --all --name " + saga.name() + " in place of the ID. Or do the step by hand, and run saga skip ID --because TEXT. saga list --status STUCK --name " + saga.name() + " lists them.")
+                                + " for each, or with --all --name " + saga.name()
+                                + " in place of the ID. Or do the step by hand, and run saga skip ID --because TEXT. saga list --status STUCK --name "
+                                + saga.name() + " lists them.")
                 .saying(Sentences.count(count, "saga is", "sagas are") + " stuck."
                         + (latest.isEmpty()
                                 ? ""

@@ -5,6 +5,7 @@ import dev.tidings.operations.cause.Cause;
 import dev.tidings.operations.cause.LetterFilter;
 import dev.tidings.operations.failed.CauseScan;
 import dev.tidings.operations.text.Ages;
+import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -63,6 +64,9 @@ final class UnhandledMessages implements Check {
                                 + tables.count(group.count(), all) + ", because: " + group.reason() + exception
                                 + (needsText ? ": " + group.text() : ""),
                         remedy(group))
+                .saying("It has " + Sentences.count(tables.count(group.count(), all), "dead letter", "dead letters")
+                        + (group.type() == null ? "" : " of the type " + group.type()) + ". The error is "
+                        + Sentences.quoted(group.text()) + " (" + group.reason() + exception + ").")
                 .where("type", group.type())
                 .where("reason", group.reason())
                 .where("exception", group.exception())
@@ -86,16 +90,19 @@ final class UnhandledMessages implements Check {
                 Tables.sum(stuck.stream().filter(each -> !each.why().isEmpty()).toList());
         var queues = stuck.stream().map(Tables.Found::name).distinct().toList();
         return Finding.of(
-                TroubleKind.RETRIES_STUCK,
-                queues.size() == 1 ? queues.getFirst() : "",
-                about(),
-                "due for more than a minute, but not handled: " + tables.countFound(Tables.sum(stuck))
-                        + (suspect == 0 ? "" : ", of which an attempt never ended: " + suspect),
-                "Start the services that subscribe to their queues. If they run, check their health for an open"
-                        + " circuit breaker, and look for a pause. " + Tool.COMMAND + " retries list --schema "
-                        + tables.schema()
-                        + (queues.size() == 1 ? " --queue " + queues.getFirst() : "")
-                        + " shows when each retry was due.");
+                        TroubleKind.RETRIES_STUCK,
+                        queues.size() == 1 ? queues.getFirst() : "",
+                        about(),
+                        "due for more than a minute, but not handled: " + tables.countFound(Tables.sum(stuck))
+                                + (suspect == 0 ? "" : ", of which an attempt never ended: " + suspect),
+                        "Start the services that subscribe to their queues. If they run, check their health for an open"
+                                + " circuit breaker, and look for a pause. " + Tool.COMMAND + " retries list --schema "
+                                + tables.schema()
+                                + (queues.size() == 1 ? " --queue " + queues.getFirst() : "")
+                                + " shows when each retry was due.")
+                .saying(Sentences.count(tables.countFound(Tables.sum(stuck)), "retry has", "retries have")
+                        + " been due for more than a minute."
+                        + (suspect == 0 ? "" : " For " + suspect + " of them, an attempt never ended."));
     }
 
     private Finding waiting() throws SQLException {
