@@ -186,6 +186,17 @@ final class Shop implements AutoCloseable {
                         CONTRACT);
     }
 
+    /** Two hours of counts. The welcome mails have failed for the last 27 minutes. */
+    private void addPastCounts(String schema) {
+        console.database().execute("""
+                insert into {schema}.service_trend
+                select 1, date_trunc('minute', now()) - n * interval '1 min', coalesce(queue, ''),
+                       sum((30 + 9 * sin(n / 9.0) + n * 7 % 11)::int * (1 - fails)), sum(fails), sum(fails), 40 + n * 13 % 90, false
+                  from {schema}.service_queue, generate_series(1, 119) n, cast(queue like '%welcome%' and n <= 27 as int) fails
+                 group by n, rollup (queue)
+                    on conflict do nothing""".replace("{schema}", schema));
+    }
+
     private Tidings run(String schema, UnaryOperator<Tidings.Builder> parts) {
         console.addService(schema);
         var service = console.run(
@@ -195,6 +206,7 @@ final class Shop implements AutoCloseable {
                                 .store(PostgresStore.of(connections, schema))
                                 .recordHistory(true)));
         services.add(service);
+        addPastCounts(schema);
         return service;
     }
 
