@@ -29,6 +29,12 @@ final class PostgresUnhandled implements UnhandledMessages {
         on conflict (queue, source, message_id) do nothing
         returning id, claim""";
 
+    /** A body that nobody could read does not prove that another body with its id is a duplicate. */
+    private static final String FREE_ID = """
+            update {schema}.unhandled set source = null, message_id = null, time = null
+             where queue = ? and source = ? and message_id = ? and body <> ?
+               and due_at is null and reason in ('invalid-data', 'malformed', 'too-large', 'too-deep')""";
+
     /** With this lock, ids of a subject rise in the order of the commits. */
     private static final String ALONE = "select {schema}.lock_subject(?, ?)";
 
@@ -37,6 +43,7 @@ final class PostgresUnhandled implements UnhandledMessages {
     private final Database database;
     private final Sequences sequences;
     private final String store;
+    private final String freeId;
     private final String alone;
     private final String isBlocked;
 
@@ -44,6 +51,7 @@ final class PostgresUnhandled implements UnhandledMessages {
         this.database = database;
         this.sequences = sequences;
         this.store = schema.in(STORE);
+        this.freeId = schema.in(FREE_ID);
         this.alone = schema.in(ALONE);
         this.isBlocked = schema.in(IS_BLOCKED);
     }
@@ -65,6 +73,19 @@ final class PostgresUnhandled implements UnhandledMessages {
             insert(connection, message, KeptState.behind());
             return true;
         });
+    }
+
+    @Override
+    public boolean freeIdFor(UnhandledMessage corrected) throws SQLException {
+        return database.call(connection -> freeId(connection, corrected));
+    }
+
+    private boolean freeId(Connection connection, UnhandledMessage corrected) throws SQLException {
+        try (var statement = connection.prepareStatement(freeId)) {
+            statement.setBytes(
+                    bindKey(statement, 0, corrected) + 1, corrected.incoming().body());
+            return statement.executeUpdate() > 0;
+        }
     }
 
     /** Serializes the work for one subject, if its order matters. */
@@ -109,9 +130,10 @@ final class PostgresUnhandled implements UnhandledMessages {
             i = bindMessage(statement, i, message);
             bindKey(statement, i, message);
             try (var row = statement.executeQuery()) {
-                return row.next() ? new Claimed(row.getLong(1), row.getLong(2), message, 1, 0, false, null) : null;
+                if (row.next()) return new Claimed(row.getLong(1), row.getLong(2), message, 1, 0, false, null);
             }
         }
+        return freeId(connection, message) ? insert(connection, message, state) : null;
     }
 
     private static int bindMessage(PreparedStatement statement, int before, UnhandledMessage message)

@@ -27,4 +27,14 @@ public interface UnhandledMessages {
      * @return false if no earlier one waits any more; the message is not stored then
      */
     boolean waitBehind(UnhandledMessage message) throws SQLException;
+
+    /**
+     * Lets a corrected message take its id from a dead or discarded letter whose body could not be read. The letter
+     * stays, without an id. Nothing changes if the bodies are equal. The other methods do this themselves. Optional.
+     *
+     * @return whether a letter has given up the id
+     */
+    default boolean freeIdFor(UnhandledMessage corrected) throws SQLException {
+        return false;
+    }
 }

@@ -112,7 +112,27 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
         }
     }
 
+    @Override
+    public boolean freeIdFor(UnhandledMessage corrected) {
+        database.lock();
+        try {
+            return freeId(corrected);
+        } finally {
+            database.unlock();
+        }
+    }
+
+    private boolean freeId(UnhandledMessage corrected) {
+        var key = corrected.key();
+        if (key == null || !isWaiting(key)) return false;
+        var identity = MessageIdentity.of(key);
+        if (!requireNonNull(rows.get(ids.get(identity))).givesIdTo(corrected)) return false;
+        ids.remove(identity);
+        return true;
+    }
+
     private @Nullable MemoryUnhandledRow insert(UnhandledMessage message) {
+        freeId(message);
         var key = message.key();
         if (key != null && (isWaiting(key) || handled.contains(MessageIdentity.of(key)))) return null;
         var row = new MemoryUnhandledRow(++lastId, message, database.now());

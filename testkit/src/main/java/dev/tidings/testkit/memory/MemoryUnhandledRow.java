@@ -15,7 +15,9 @@ import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.UnhandledMessage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryUnhandledRow {
 
     final long id;
-    final UnhandledMessage message;
+    UnhandledMessage message;
     final Instant cameAt;
     State state = State.RETRY;
 
@@ -222,5 +224,16 @@ final class MemoryUnhandledRow {
 
     private static @Nullable String simpleName(@Nullable String exception) {
         return exception == null ? null : exception.substring(exception.lastIndexOf('.') + 1);
+    }
+
+    /** Drops the id of an unreadable letter if the other message has another body. Returns whether it did. */
+    boolean givesIdTo(UnhandledMessage corrected) {
+        if (state == State.RETRY
+                || failure == null
+                || !Set.of("invalid-data", "malformed", "too-large", "too-deep").contains(failure.reason())
+                || Arrays.equals(message.incoming().body(), corrected.incoming().body())) return false;
+        message = new UnhandledMessage(
+                message.incoming(), null, message.type(), message.subject(), message.correlationId(), message.blocks());
+        return true;
     }
 }

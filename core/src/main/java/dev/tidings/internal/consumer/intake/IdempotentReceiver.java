@@ -120,11 +120,16 @@ public final class IdempotentReceiver {
         if (early != null && early.isUnseen(inbound, sought.key(), memory.looks())) return begin(inbound, message);
         return switch (fromStore(() -> memory.looks().look(sought, early))) {
             case SEEN -> skipDuplicate(inbound, message);
-            case WAITING -> skipStored(message);
+            case WAITING -> isCorrection(inbound) ? admit(inbound, message) : skipStored(message);
             case FORGOTTEN -> tooOld(message);
             case BLOCKED -> waitsBehind(inbound, message) ? SKIP : begin(inbound, message);
             case UNSEEN -> begin(inbound, message);
         };
+    }
+
+    private boolean isCorrection(InboundMessage inbound) throws InterruptedException {
+        var store = unhandled;
+        return store != null && fromStore(() -> store.messages().freeIdFor(inbound.unhandled(blocking)));
     }
 
     private Inbox.Sought sought(Message<?> message) {

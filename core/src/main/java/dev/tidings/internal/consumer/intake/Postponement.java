@@ -56,7 +56,9 @@ public final class Postponement {
         var message = content.message();
         if (message == null) throw thrown(requireNonNull(content.failure()));
         return switch (lookUp(inbound, message)) {
-            case SEEN, WAITING -> null;
+            case SEEN -> null;
+            case WAITING ->
+                fromStore(() -> messages.freeIdFor(inbound.unhandled(blocking))) ? move(inbound, attempts) : null;
             case FORGOTTEN -> {
                 var refusal = IdempotentReceiver.tooOld(message); // nothing checks the age of a stored message
                 yield new Failure(attempts + 1, refusal.reason(), LogText.of(refusal.detail()), null, null, null);
