@@ -21,14 +21,18 @@ final class ErrorText {
     private static final Set<String> FILLERS = Set.of("with", "is", "was", "of");
 
     /** After these words, a quotation names the error, as in {@code "error":"mailbox_full"}. */
-    private static final Set<String> BEFORE_NAME = Set.of("error", "reason", "status", "constraint");
+    private static final Set<String> BEFORE_NAME = Set.of(
+            "error", "reason", "status", "code", "errorcode", "constraint", "column", "relation", "invoke", "because");
 
     /** The place at which a long text was cut depends on the lengths of its values. So only its start counts. */
     private static final int WORDS_OF_A_CUT_TEXT = 20;
 
     private ErrorText() {}
 
-    static List<String> words(String text) {
+    /** Sorts the words, because Bean Validation lists its violations in any order. */
+    static List<String> words(String error) {
+        int row = error.indexOf("Failing row contains"); // PostgreSQL does not quote these values
+        var text = row < 0 ? error : error.substring(0, row);
         var words = new ArrayList<String>();
         var leading = LEADING_STATUS.matcher(text);
         if (leading.lookingAt()) words.add(leading.group(1));
@@ -40,7 +44,9 @@ final class ErrorText {
             if (!continuesList) words.add(word);
             if (!FILLERS.contains(token)) before = token;
         }
-        return text.endsWith("…") ? words.subList(0, Math.min(words.size(), WORDS_OF_A_CUT_TEXT)) : words;
+        var counted = text.endsWith("…") ? words.subList(0, Math.min(words.size(), WORDS_OF_A_CUT_TEXT)) : words;
+        counted.sort(null);
+        return counted;
     }
 
     /** Splits the text without a pattern, because a page does this for ten thousand texts. */
@@ -54,7 +60,10 @@ final class ErrorText {
             }
             int end = Character.isLetter(text.charAt(at)) ? at : endOfQuotedValue(text, at);
             if (end > at && (tokens.isEmpty() || !BEFORE_NAME.contains(tokens.getLast()))) tokens.add(VALUE);
-            else if (text.startsWith("\\u00", at)) end = at + 6; // an escaped line end or tab
+            else if (text.startsWith("://", at)) {
+                end = endOfHost(text, at + 3);
+                tokens.add(text.substring(at + 3, end));
+            } else if (text.startsWith("\\u00", at)) end = at + 6; // an escaped line end or tab
             else {
                 end = endOfWord(text, at);
                 if (end > at) tokens.add(text.substring(at, end).toLowerCase(Locale.ROOT));
@@ -68,12 +77,21 @@ final class ErrorText {
         int kind = "\"'`“‘«(".indexOf(text.charAt(start));
         if (kind < 0) return start;
         char previous = start == 0 ? ' ' : text.charAt(start - 1);
+        // Jackson names a field as in Order["price"], and the host of a URL names a service.
+        if ((previous == '[' && start > 1 && Character.isLetter(text.charAt(start - 2)))
+                || text.startsWith("http", start + 1)) return start;
         // PostgreSQL writes a value as in "Key (name)=(Ada)".
         if (text.charAt(start) == '(' ? previous != '=' : Character.isLetterOrDigit(previous)) return start;
         int close = text.indexOf("\"'`”’»)".charAt(kind), start + 1);
         if (close < 0 || text.startsWith("{", start + 1)) return start;
         boolean isJsonName = (previous == '{' || previous == ',') && text.startsWith(":", close + 1);
         return isJsonName || SENTENCE.matcher(text).region(start, close).find() ? start : close + 1;
+    }
+
+    private static int endOfHost(String text, int start) {
+        int end = start;
+        while (end < text.length() && "/:\" ".indexOf(text.charAt(end)) < 0) end++;
+        return end;
     }
 
     private static int endOfWord(String text, int start) {

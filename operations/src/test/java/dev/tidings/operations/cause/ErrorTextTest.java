@@ -19,6 +19,8 @@ class ErrorTextTest {
         GET https://example.org/users/ada failed      | GET https://example.org/users/grace failed
         no answer from 10.0.0.1:25 in 301 ms          | no answer from 10.0.0.22:587 in 5 ms
         unknown items [1, 2, 3]                       | unknown items [4]
+            Failing row contains (Hana, null)             | Failing row contains (Ada Lovelace, null)
+            name: is blank, age: is low                   | age: is low, name: is blank
         $.data.lines[2].sku is missing                | $.data.lines[13].sku is missing
         """)
     void values_do_not_split_a_cause(String one, String other) {
@@ -29,6 +31,11 @@ class ErrorTextTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         invalid address ada@example.org   | mailbox full ada@example.org
         HTTP 404                          | HTTP 503
+            Cannot invoke "String.trim()"     | Cannot invoke "String.length()"
+            400: {"code":"card_declined"}     | 400: {"code":"api_key_expired"}
+            relation "bills" does not exist   | relation "taxes" does not exist
+            through Order["qty"]              | through Order["price"]
+            I/O error for "https://pay.org/a" | I/O error for "https://tax.org/a"
         failed, statusCode=404            | failed, statusCode=503
         the server responded with 404     | the server responded with 503
         [404] during [GET]                | [503] during [GET]

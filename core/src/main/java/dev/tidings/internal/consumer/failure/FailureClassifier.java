@@ -119,7 +119,7 @@ public final class FailureClassifier {
                 || policy.after(failure, attempts, environment.random()).isPresent())
             return postponed(symptom, failure);
         repeated.forget(attempt);
-        return dead(FailureReport.deadLetter(attempts, HANDLER_FAILED, LogText.of(failure), failure));
+        return dead(FailureReport.deadLetter(attempts, HANDLER_FAILED, FailureReport.detailOf(failure), failure));
     }
 
     private static AttemptOutcome dead(Failure failure) {
@@ -152,7 +152,8 @@ public final class FailureClassifier {
                 ? policy.after(failure, attempt.number(), environment.random())
                 : policy.afterUncounted(failure);
         if (after.isEmpty() || (!comesBack && !after.get().isZero()))
-            return dead(FailureReport.deadLetter(attempt.number(), HANDLER_FAILED, LogText.of(failure), failure));
+            return dead(FailureReport.deadLetter(
+                    attempt.number(), HANDLER_FAILED, FailureReport.detailOf(failure), failure));
         if (after.get().isZero() && !stopping.begun()) return new AttemptOutcome.RetryNow(failure);
         if (!comesBack) return new AttemptOutcome.Wait(Duration.ZERO, failure); // the broker takes it back
         return new AttemptOutcome.Failed(FailureReport.retry(attempt.counted(), failure, after.get()));

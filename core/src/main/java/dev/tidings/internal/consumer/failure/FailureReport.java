@@ -9,12 +9,20 @@ import dev.tidings.spi.store.Failure;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Describes failures for people. All texts have a maximum length. */
 final class FailureReport {
 
     private static final int LONGEST_STACK = 4096;
+    private static final int MOST_FRAMES = 40;
+    private static final int DEEPEST_CAUSE = 20;
+    private static final int LONGEST_WRAPPER = 250;
+
+    /** An application may wrap an exception to keep its values from logs and viewers. Only the stack has them. */
+    private static final Pattern VALUE =
+            Pattern.compile("(\\B'|[\"(\\[{])(.*[\"')\\]}](?!.*…)|.*)|(?<!\\S)\\S*([@=/]|\\d{4})\\S*");
 
     private FailureReport() {}
 
@@ -36,7 +44,7 @@ final class FailureReport {
         return new Failure(
                 attempts,
                 cause instanceof RetryAfter ? Failure.RETRY_AFTER : FailureClassifier.HANDLER_FAILED,
-                LogText.of(cause),
+                detailOf(cause),
                 cause.getClass().getName(),
                 null,
                 after);
@@ -54,9 +62,53 @@ final class FailureReport {
             var out = new StringWriter();
             cause.printStackTrace(new PrintWriter(out));
             var stack = HiddenTexts.without(cause, out.toString());
-            return stack.length() <= LONGEST_STACK ? stack : stack.substring(0, LONGEST_STACK);
+            return shortened(stack);
         } catch (Throwable e) {
             return "its stack cannot be printed";
+        }
+    }
+
+    /** Drops the last frames of each exception first, so that the causes stay. */
+    private static String shortened(String stack) {
+        var kept = stack;
+        for (int frames = MOST_FRAMES; frames > 0 && kept.length() > LONGEST_STACK; frames--)
+            kept = withFirstFrames(kept, frames);
+        return kept.length() <= LONGEST_STACK ? kept : kept.substring(0, LONGEST_STACK);
+    }
+
+    private static String withFirstFrames(String stack, int most) {
+        var kept = new StringBuilder();
+        int frames = 0;
+        for (var line : stack.lines().toList()) {
+            var text = line.stripLeading();
+            frames = line.startsWith("\t") && (text.startsWith("at ") || text.startsWith("...")) ? frames + 1 : 0;
+            if (frames <= most) kept.append(line).append('\n');
+            else if (frames == most + 1) kept.append("\t...\n");
+        }
+        return kept.toString();
+    }
+
+    /** Returns the message of a handler's exception, and the words of its root cause. A wrapper often names only the task. */
+    @SuppressWarnings("CatchingUnchecked") // an exception's own methods may throw anything
+    static String detailOf(Throwable failure) {
+        var own = LogText.of(failure);
+        try {
+            var root = failure;
+            for (int depth = 0; depth < DEEPEST_CAUSE && root.getCause() != null; depth++) root = root.getCause();
+            var message = root.getMessage();
+            if (message == null || failure.getCause() == null) return own;
+            var reason = LogText.of(HiddenTexts.without(failure, message)
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip());
+            if (own.contains(reason)) return own;
+            return LogText.of((own.length() <= LONGEST_WRAPPER
+                            ? own
+                            : own.substring(0, own.lastIndexOf(' ', LONGEST_WRAPPER) + 1) + "…")
+                    + ": " + VALUE.matcher(reason).replaceAll("*"));
+        } catch (Throwable e) {
+            return own;
         }
     }
 }

@@ -3,11 +3,13 @@ package dev.tidings.internal.consumer.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.RetryAfter;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FailureReportTest {
@@ -63,6 +65,30 @@ class FailureReportTest {
 
         assertThat(failure.stack()).isEqualTo("its stack cannot be printed");
         assertThat(LogText.of(new Unprintable())).isEqualTo(Unprintable.class.getName());
+    }
+
+    @Test
+    void a_long_stack_keeps_its_causes() {
+        var wrapped = new IllegalStateException("cannot charge", new IOException("certificate expired"));
+
+        assertThat(dead(wrapped).stack())
+                .hasSizeLessThanOrEqualTo(4096)
+                .contains("FailureReportTest", "Caused by: java.io.IOException: certificate expired");
+    }
+
+    @Test
+    void the_detail_has_the_root_cause_once_and_without_personal_data() {
+        var wrapped = new IllegalStateException(
+                "Invalid Addresses", new IOException("452 <a@example.org> of Ada is full\nDetail: secret"));
+        HiddenTexts.hide(wrapped, Set.of("Ada"));
+
+        assertThat(FailureReport.retry(1, wrapped, Duration.ZERO).detail())
+                .isEqualTo("Invalid Addresses: 452 * of * is full");
+        assertThat(FailureReport.detailOf(
+                        new IOException("no", new IOException("400: \"{\"pin\":\"abc\"}\" for 41111111"))))
+                .isEqualTo("no: 400: * for *");
+        assertThat(FailureReport.detailOf(new IllegalStateException(new IOException("gone"))))
+                .isEqualTo("java.io.IOException: gone");
     }
 
     private static Failure dead(Throwable cause) {
