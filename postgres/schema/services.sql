@@ -112,7 +112,8 @@ declare
     own constant service_instance := jsonb_populate_record(null::service_instance, of_instance);
     has_silent boolean;
 begin
-    -- Writers take turns, so they cannot deadlock.
+    -- Writers take turns, so they cannot deadlock. An instance that freezes before its commit loses its turn.
+    perform set_config('idle_in_transaction_session_timeout', '4s', true);
     perform pg_advisory_xact_lock(hashtext('tidings trends'), hashtext(current_schema()));
     insert into service_instance as i (name, source, host, tidings_version, application_version, queues, report, is_stopped)
     values (own.name, own.source, own.host, own.tidings_version, own.application_version, own.queues, own.report,
@@ -153,15 +154,17 @@ begin
         select at, '', 0, 0, 0, 0 from taken where cardinality(own.queues) = 0)
     insert into service_trend as t
     select b.minutes, date_bin(b.minutes * interval '1 minute', c.at, 'epoch'), c.queue,
-           sum(c.handled), sum(c.failed), sum(c.parked), max(c.oldest_ms), has_silent
+           sum(c.handled), sum(c.failed), sum(c.parked),
+           case when max(c.oldest_ms) > 0 or every(c.oldest_ms is not null) then max(c.oldest_ms) end, has_silent
       from counted c, (values (1), (30), (180)) b (minutes)
      group by 1, 2, 3
         on conflict (minutes, since, queue) do update
        set handled = t.handled + excluded.handled, failed = t.failed + excluded.failed,
-           parked = t.parked + excluded.parked, oldest_ms = greatest(t.oldest_ms, excluded.oldest_ms),
+           parked = t.parked + excluded.parked, -- The zero of an idle instance must not hide that another knows no age.
+           oldest_ms = coalesce(nullif(greatest(t.oldest_ms, excluded.oldest_ms), 0), t.oldest_ms + excluded.oldest_ms),
            is_partial = t.is_partial or excluded.is_partial
      where excluded.handled + excluded.failed + excluded.parked > 0 or excluded.is_partial > t.is_partial
-        or excluded.oldest_ms > coalesce(t.oldest_ms, -1);
+        or excluded.oldest_ms > coalesce(t.oldest_ms, 0) or (t.oldest_ms = 0 and excluded.oldest_ms is null);
 
     -- Each period is compared with the one before it.
     delete from service_trend where minutes = 1 and since < now() - interval '2 hours';

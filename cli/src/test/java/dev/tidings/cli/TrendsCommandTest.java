@@ -21,7 +21,7 @@ class TrendsCommandTest {
 
         assertThat(rows.run("trends").out())
                 .containsSubsequence(
-                        "Messages failed in the last hour.", "mails.queue", "1,200 (unknown)", "urn:mails/7", "2.4.0");
+                        "Messages failed in the last hour.", "mails.queue", "1,200  ", "urn:mails/7", "2.4.0");
         assertThat(rows.run("trends", "--period", "week", "--queue", "mails.queue", "--json")
                         .out())
                 .contains("last week", "buckets", "1200");

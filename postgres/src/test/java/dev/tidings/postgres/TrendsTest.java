@@ -118,4 +118,22 @@ class TrendsTest {
 
         assertThat(rows("is_partial")).isEqualTo(9);
     }
+
+    @Test
+    void an_idle_instance_does_not_hide_an_unknown_age() {
+        var idle = new TrendRecords.Instance("idle", URI.create("urn:test"), null, null, null, List.of("mails"));
+        var nothing = List.of(new Measurement(Duration.ZERO, Map.of()));
+        world.store().trends().report(idle, 1, nothing, false);
+        report("busy", 1, Duration.ZERO);
+        world.store().trends().report(idle, 2, nothing, false);
+
+        assertThat(rows("queue = 'mails' and oldest_ms is null")).isEqualTo(3);
+    }
+
+    @Test
+    void a_report_limits_the_time_until_its_commit() {
+        assertThat(world.texts("""
+                select current_setting('idle_in_transaction_session_timeout') from {schema}.service_report(
+                    '{"name": "a", "source": "b", "queues": [], "report": 1, "is_stopped": false}', '[]')""")).containsExactly("4s");
+    }
 }

@@ -79,7 +79,7 @@ public final class TrendsCommand implements Callable<Integer> {
                     Printable.of(comparison.explanation()),
                     "",
                     figures(trends),
-                    "The figures of the " + period.word() + " before are in brackets.",
+                    "The figures of the " + period.word() + " before are in brackets, if they are known.",
                     "",
                     instances(trends)));
         return comparison.isComplete() ? Exit.DONE : Exit.NOT_SO;
@@ -98,7 +98,8 @@ public final class TrendsCommand implements Callable<Integer> {
         var cells = new ArrayList<>(
                 List.of(service, change.queue().isEmpty() ? "(all)" : change.queue(), direction.word()));
         for (var measure : Measure.values())
-            cells.add(measure.text(change.now()) + " (" + measure.text(change.before()) + ")");
+            cells.add(measure.text(change.now())
+                    + (change.before().isKnown() ? " (" + measure.text(change.before()) + ")" : ""));
         return cells.toArray();
     }
 

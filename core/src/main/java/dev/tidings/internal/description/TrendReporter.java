@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +67,7 @@ public final class TrendReporter {
 
     /** Must run before the relay starts, because a relay without a report counts as an earlier release. */
     public void start(boolean isDatabaseUp) {
-        measure(Map.of());
+        measure(nothingHeld());
         if (isDatabaseUp) report(false);
         else isFailing = true;
     }
@@ -83,13 +84,18 @@ public final class TrendReporter {
     }
 
     void end() {
-        measure(Map.of());
+        measure(nothingHeld());
         report(true);
     }
 
     /** Returns whether the last report failed. Any thread may ask. */
     boolean isFailing() {
         return isFailing;
+    }
+
+    /** Before its start and after its stop, the instance holds no message. Each other age replaces a zero. */
+    private Map<String, Duration> nothingHeld() {
+        return instance.queues().stream().collect(Collectors.toMap(queue -> queue, queue -> Duration.ZERO));
     }
 
     private Map<String, Duration> knownAges() {

@@ -76,8 +76,9 @@ public record Comparison(Period period, List<ServiceTrend> services, boolean isC
         named(each -> !each.total().isReported())
                 .ifPresent(names -> text.add("No instance of " + names + " reports now."));
         named(each -> each.total().isReported() && each.direction() == Direction.UNKNOWN)
-                .ifPresent(names -> text.add("The counts of " + names
-                        + " cover too little time for a comparison with the " + period.word() + " before."));
+                .ifPresent(names -> text.add(
+                        "The counts of " + names + " cover too little time for a comparison, which needs most of the "
+                                + period.word() + " before."));
         named(each -> each.total().now().partial() > 0)
                 .ifPresent(names ->
                         text.add("Some instances of " + names + " did not report, so the real figures may be higher."));

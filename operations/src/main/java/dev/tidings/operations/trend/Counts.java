@@ -26,9 +26,15 @@ public record Counts(
                 handled + other.handled,
                 failed + other.failed,
                 parked + other.parked,
-                oldest == null || other.oldestMillis() > oldestMillis() ? other.oldest : oldest,
+                olderOf(other),
                 reported + other.reported,
                 partial + other.partial);
+    }
+
+    /** A zero must not hide that messages of an unknown age have waited. */
+    private @Nullable Duration olderOf(Counts other) {
+        if (!isKnown() || other.oldestMillis() > oldestMillis()) return other.oldest;
+        return oldestMillis() == 0 && other.isKnown() && other.oldest == null ? null : oldest;
     }
 
     long oldestMillis() {

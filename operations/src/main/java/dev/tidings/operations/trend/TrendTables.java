@@ -28,7 +28,8 @@ public final class TrendTables {
          order by b.since""";
 
     private static final String QUEUES = """
-        select sum(handled), sum(failed), sum(parked), max(oldest_ms), count(*), count(*) filter (where is_partial), queue
+        select sum(handled), sum(failed), sum(parked), coalesce(nullif(max(oldest_ms), 0), case when every(oldest_ms is not null) then 0 end),
+                   count(*), count(*) filter (where is_partial), queue
           from {schema}.service_trend where minutes = ? and since between ? and ? and queue <> '' group by queue""";
 
     /** An idle instance reports every minute. An instance of an earlier release has only the row of its relay. */
