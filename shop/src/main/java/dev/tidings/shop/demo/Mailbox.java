@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** An SMTP server that keeps mails in memory. It accepts each one, unless it is told to refuse. Thread-safe. */
 final class Mailbox implements AutoCloseable {
 
+    /** Each mailbox of this domain refuses its first mail. */
+    static final String FULL_ONCE = "full.example.org";
+
     /** The next replies for each recipient. */
     private final Map<String, Queue<String>> refusals = new ConcurrentHashMap<>();
 
@@ -114,7 +117,10 @@ final class Mailbox implements AutoCloseable {
 
         @Override
         public void execute(SmtpConnection connection, SmtpState state, SmtpManager manager, String line) {
-            var replies = refusals.get(line.replaceAll(".*<|>.*", ""));
+            var recipient = line.replaceAll(".*<|>.*", "");
+            if (recipient.endsWith("@" + FULL_ONCE) && !refusals.containsKey(recipient))
+                refuse(recipient, 1, "552 5.2.2 mailbox is full");
+            var replies = refusals.get(recipient);
             var refusal = replies == null ? null : replies.poll();
             if (refusal == null) super.execute(connection, state, manager, line);
             else connection.send(refusal);

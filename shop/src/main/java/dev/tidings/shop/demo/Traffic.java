@@ -78,8 +78,7 @@ final class Traffic {
     }
 
     private void registerWithFullMailbox() throws InterruptedException {
-        var address = address("full.example.org");
-        mailbox.refuse(address, 1, "552 5.2.2 mailbox is full");
+        var address = address(Mailbox.FULL_ONCE);
         tell("dead letter", register(address), "A full mailbox refuses a welcome mail. It has room now: replay it.");
     }
 
