@@ -47,10 +47,10 @@ class HistoryTest {
             tidings.deadLetters().replay(dead.id());
 
         await().until(() -> events(id).contains(Event.HANDLED));
-        // The confirm may come after the delivery.
-        assertThat(events(id))
-                .contains(Event.PUBLISHED)
-                .containsSubsequence(Event.RETRIED, Event.DEAD_LETTER, Event.HANDLED);
+        // Other threads report the confirm and the retry, perhaps after the next attempt.
+        await().untilAsserted(() -> assertThat(events(id))
+                .contains(Event.PUBLISHED, Event.RETRIED)
+                .containsSubsequence(Event.DEAD_LETTER, Event.HANDLED));
     }
 
     @Test
