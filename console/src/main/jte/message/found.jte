@@ -39,7 +39,7 @@
             <th scope="row"><a href="${FoundPage.address(hit)}">${hit.name()}</a><span class="sub clamp">${hit.subject()}</span><span class="sub">${hit.service()}</span></th>
             <td class="wrap">
               @template.ui.badge(tone = FoundPage.tone(hit), text = hit.condition())
-              @if(hit.place() == Place.FAILED)<span class="sub">#${hit.number()} in ${hit.queue()}</span>@endif
+              @if(hit.place() == Place.FAILED)<span class="sub">#${hit.number()} · ${hit.queue()}</span>@endif
               @if(hit.error() != null)<span class="sub">${hit.error()}</span>@endif
             </td>
             <td class="wrap">${hit.foundIn()}<span class="sub mono">${hit.match().excerpt()}</span></td>

@@ -20,7 +20,7 @@ class ExactRemediesTest {
 
         var commands = rows.run("doctor", "--json").remedies().stream()
                 .filter(remedy -> remedy.contains("dlq replay"))
-                .map(remedy -> remedy.substring(remedy.indexOf("dlq replay"), remedy.indexOf(". To give")))
+                .map(remedy -> remedy.substring(remedy.indexOf("dlq replay"), remedy.indexOf(" to replay")))
                 .toList();
 
         assertThat(commands.reversed())

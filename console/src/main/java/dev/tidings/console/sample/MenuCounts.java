@@ -26,7 +26,7 @@ public final class MenuCounts {
         var counts = Json.object();
         var problems =
                 new Waiting((long) sample.findings().size() + sample.outages().size(), false, null);
-        put(counts, "overview", "Problems", problems);
+        put(counts, "overview", "Findings", problems);
         put(counts, "failed", "Dead letters", total(sample, Backlogs::deadLetters));
         put(counts, "sagas", "Stuck sagas", total(sample, Backlogs::stuckSagas));
         return counts;

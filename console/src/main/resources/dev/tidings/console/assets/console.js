@@ -104,6 +104,8 @@
     });
   }
 
+  // Without this header, Spring Security makes the browser ask for a password when the session has ended.
+  onPoll('htmx:configRequest', event => { event.detail.headers['X-Requested-With'] = 'XMLHttpRequest'; });
   onPoll('htmx:beforeRequest', (event, part) => {
     if (document.hidden || !part.hasAttribute('data-live')) return event.preventDefault();
     if (!isInUse(part)) return;
@@ -247,7 +249,8 @@
     }
   }
   showCounts();
-  setInterval(showCounts, 10000);
+  // Only a page that polls anyway may keep the application's session alive.
+  onPoll('htmx:afterRequest', showCounts);
   document.addEventListener('visibilitychange', showCounts);
 
   // The notice belongs to one visit, not to the address that people share.

@@ -15,7 +15,7 @@ class MenuCountsTest {
         Rows.of(console, TestConsole.ORDERS).deadLetters("mails", "Boom", 120);
 
         await().untilAsserted(() -> assertThat(console.viewer().json("menu").findValuesAsString("label"))
-                .containsExactly("Problems: 1", "Dead letters: 120"));
+                .containsExactly("Findings: 1", "Dead letters: 120"));
 
         console.database().stop();
         console.pass(Duration.ofMinutes(2));

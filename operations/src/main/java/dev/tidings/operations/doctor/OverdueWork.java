@@ -161,7 +161,8 @@ final class OverdueWork implements Check {
                         "subjects blocked by a retry: " + queue.subjects() + "; messages that wait for it: "
                                 + tables.countFound(queue.count()) + ", the oldest for " + Ages.text(queue.age()),
                         "Fix the cause, then run " + Tool.COMMAND + " retries now --schema " + tables.schema()
-                                + blockers.arguments() + ". retries list shows the failures." + blockers.caveat()))
+                                + blockers.arguments() + " to retry them. retries list shows the failures."
+                                + blockers.caveat()))
                 .saying("Retries block " + Sentences.count(queue.subjects(), "subject") + ", so "
                         + Sentences.count(
                                 tables.countFound(queue.count()), "later message waits", "later messages wait")

@@ -66,7 +66,8 @@ final class UnhandledMessages implements Check {
                         remedy(group))
                 .saying("It has " + Sentences.count(tables.count(group.count(), all), "dead letter", "dead letters")
                         + (group.type() == null ? "" : " of the type " + group.type()) + ". The error is "
-                        + Sentences.quoted(group.text()) + " (" + group.reason() + exception + ").")
+                        + Sentences.quoted(group.text()) + " (" + group.reason() + exception.replaceFirst("\\S*\\.", "")
+                        + ").")
                 .where("type", group.type())
                 .where("reason", group.reason())
                 .where("exception", group.exception())
@@ -81,7 +82,7 @@ final class UnhandledMessages implements Check {
                     + Tool.COMMAND + " dlq list" + options
                     + " says what to do for each. Then run dlq discard with the same options.";
         return "Fix the cause, then run " + Tool.COMMAND + " dlq replay" + options
-                + ". To give them up, run dlq discard with the same options. dlq list lists them.";
+                + " to replay them. To give them up, run dlq discard with the same options. dlq list lists them.";
     }
 
     /** @param stuck by queue. A row with a reason counts the messages whose attempt never ended */

@@ -10,7 +10,8 @@ import java.util.List;
  */
 public record Coverage(Search.Query query, List<String> services, List<String> withoutHistory) {
 
-    public static final String NOT_FAILED = "The text is not visible in any failed or unsent message.";
+    public static final String NOT_FAILED =
+            "No failed message shows this text. The message may have been handled, or may still wait in its queue.";
 
     public static final String HANDLED =
             "Tidings keeps no body of a message that was handled. To find such a message, search for its id or its subject, such as the id of the user or the order.";
