@@ -33,6 +33,7 @@ class ReleasedCommandsTest {
         explain m1
         explain nothing
         find m1 --json
+        trends --json
         contracts can-publish FOLDER bell.rung 1.0.0 --json
         contracts retire absent.queue
         dlq list --limit 1 --json
