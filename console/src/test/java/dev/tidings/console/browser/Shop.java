@@ -111,6 +111,7 @@ final class Shop implements AutoCloseable {
         for (int order = 4720; order < 4724; order++) place(orders, order, "visa");
         awaitRows("order_service.saga_step where name = 'shipment' and phase = 'RUNNING'", 4);
         addWhatTakesHours();
+        awaitRows("(select from email_service.service_trend having sum(parked) > 0) reported", 1);
     }
 
     /** Lets the handler of confirmed orders succeed. */
@@ -191,7 +192,7 @@ final class Shop implements AutoCloseable {
         console.database().execute("""
                 insert into {schema}.service_trend
                 select 1, date_trunc('minute', now()) - n * interval '1 min', coalesce(queue, ''),
-                       sum((30 + 9 * sin(n / 9.0) + n * 7 % 11)::int * (1 - fails)), sum(fails), sum(fails), 40 + n * 13 % 90, false
+                       sum((30 + 9 * sin(n / 9.0) + n * 7 % 11)::int * (1 - fails)), sum(fails * (28 - n)), 0, 40 + n * 13 % 90, false
                   from {schema}.service_queue, generate_series(1, 119) n, cast(queue like '%welcome%' and n <= 27 as int) fails
                  group by n, rollup (queue)
                     on conflict do nothing""".replace("{schema}", schema));

@@ -61,8 +61,8 @@ class ShopInChromiumTest {
                 .sees("Send or delete")
                 .sees("handler-failed ConnectException")
                 .check("overview");
-        person.open("flow").sees("paused").seesCount("sagas", "Stuck sagas: 2").check("flow");
         person.open("trends").sees("Running instances").check("trends");
+        person.open("flow").sees("paused").seesCount("sagas", "Stuck sagas: 2").check("flow");
         person.follow("[data-queue='email.receipt.queue'] th a")
                 .sees("order.confirmed")
                 .check("queue");
