@@ -134,8 +134,9 @@ final class Door {
     }
 
     private static List<String> cookies(Request request, String name) {
-        return Stream.ofNullable(request.header("Cookie"))
-                .flatMap(header -> Stream.of(header.split(";", -1)))
+        var header = request.header("Cookie");
+        if (header == null) return List.of();
+        return Stream.of(header.split(";", -1))
                 .map(pair -> pair.strip().replace("\"", "").split("=", 2)) // the JDK's client quotes the value
                 .filter(both -> both.length == 2 && both[0].equals(name))
                 .map(both -> both[1])
