@@ -59,7 +59,7 @@ final class Mailbox implements AutoCloseable {
 
     /** Forgets all mails and refusals. */
     void clear() {
-        refusals.clear();
+        refusals.values().forEach(Queue::clear); // a mailbox that was full once must not be full again
         try {
             server.purgeEmailFromAllMailboxes();
         } catch (FolderException e) {
