@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -102,13 +103,14 @@ public final class Consumers {
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
+            if (!parts.broker().capabilities().contains(Broker.Capability.QUEUE_ORDER)) requireOneSource(subscription);
             if (!subscription.answers().isEmpty() && parts.answers() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " answers commands and needs a store for the answers. Add one: Tidings.builder().store(…).");
         }
         var memory = parts.inbox() == null
                 ? null
-                : IdempotentReceiver.Memory.of(parts.inbox(), retention, parts.environment());
+                : IdempotentReceiver.Memory.of(parts.inbox(), retention, parts.broker(), parts.environment());
         var factory = new ConsumerFactory(parts, memory);
         var consumers = subscriptions.stream().map(factory::consumerOf).toList();
         return new Consumers(
@@ -119,6 +121,17 @@ public final class Consumers {
                 memory == null ? null : memory.keeper(),
                 watchOf(consumers, parts),
                 factory.returnWatch());
+    }
+
+    /** The queue for a saga's events is exempt: the tables decide there, and the broker holds its timeouts back. */
+    private static void requireOneSource(QueueSubscription subscription) {
+        if (!subscription.isOrdered() || subscription.jointHandler() != null) return;
+        var sources = new TreeSet<>(topologyOf(subscription).exchanges());
+        if (subscription.types().all().stream().anyMatch(type -> !type.isBound())) sources.add(subscription.queue());
+        if (sources.size() > 1)
+            throw new ConfigurationException("Subscription " + subscription.queue()
+                    + " is ordered, but this broker has no order between " + String.join(" and ", sources)
+                    + ". Give the types one exchange, or each exchange a subscription of its own.");
     }
 
     private static @Nullable PauseWatch watchOf(List<QueueConsumer> consumers, Parts parts) {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Reports the progress of the consumers to the inbox, which then forgets old messages. Thread-safe; {@link #start} and
@@ -25,9 +26,17 @@ public final class InboxKeeper {
     private final Inbox inbox;
     private final Duration retention;
     private final Map<String, Instant> newest = new ConcurrentHashMap<>();
+    private final UnaryOperator<Map<String, Instant>> progress;
     private final BackgroundTask task;
 
     public InboxKeeper(Inbox inbox, Duration retention, Environment environment) {
+        this(inbox, retention, UnaryOperator.identity(), environment);
+    }
+
+    /** @param progress turns the time of each consumer's newest message into the time that it has passed */
+    public InboxKeeper(
+            Inbox inbox, Duration retention, UnaryOperator<Map<String, Instant>> progress, Environment environment) {
+        this.progress = progress;
         this.inbox = inbox;
         this.retention = retention;
         this.task = BackgroundTask.of(
@@ -51,7 +60,7 @@ public final class InboxKeeper {
     }
 
     private Duration keep() throws SQLException {
-        inbox.keep(new HashMap<>(newest), retention);
+        inbox.keep(progress.apply(new HashMap<>(newest)), retention);
         return PERIOD;
     }
 }

@@ -4,6 +4,7 @@ import dev.tidings.spi.Broker;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.PendingMessage;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Gives a message's key only to a broker that asks for it, because older wrappers intercept only the plain publish. */
 public final class KeyedPublish {
@@ -12,7 +13,15 @@ public final class KeyedPublish {
 
     public static CompletionStage<PublishOutcome> to(Broker broker, PendingMessage pending) {
         return broker.capabilities().contains(Broker.Capability.KEYS)
-                ? broker.publish(pending.message(), pending.subject(), pending.mustRoute())
+                ? broker.publish(pending.message(), keyOf(pending), pending.mustRoute())
                 : broker.publish(pending.message());
+    }
+
+    /** All replies, signals and timeouts of a saga have its correlation id, so a timeout cannot overtake a reply. */
+    private static @Nullable String keyOf(PendingMessage pending) {
+        var message = pending.message();
+        return message.exchange().isEmpty() && ReturnAddress.isQueue(message.routingKey())
+                ? message.properties().correlationId()
+                : pending.subject();
     }
 }

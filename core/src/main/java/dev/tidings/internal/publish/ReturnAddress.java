@@ -70,8 +70,12 @@ public record ReturnAddress(String queue, String saga, String step, int attempt,
         return round == 0 ? with : with.extension(ROUND, Integer.toString(round));
     }
 
+    static boolean isQueue(String name) {
+        return REPLIES.matcher(name).matches();
+    }
+
     private static String requireQueue(@Nullable String queue) {
-        if (queue == null || !REPLIES.matcher(queue).matches())
+        if (queue == null || !isQueue(queue))
             throw invalid(QUEUE, "is not a queue for replies to a saga, such as saga.<name>.<version>.replies");
         return queue;
     }

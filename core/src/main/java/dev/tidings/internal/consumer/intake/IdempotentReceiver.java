@@ -8,9 +8,11 @@ import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.inbox.MessageIdentity;
+import dev.tidings.internal.inbox.SlowestPartition;
 import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.InvalidMessageException;
@@ -62,8 +64,9 @@ public final class IdempotentReceiver {
     /** The inbox with its reader and its keeper, which all consumers share. */
     public record Memory(Inbox inbox, SharedInboxQuery looks, InboxKeeper keeper) {
 
-        public static Memory of(Inbox inbox, Duration retention, Environment environment) {
-            return new Memory(inbox, new SharedInboxQuery(inbox), new InboxKeeper(inbox, retention, environment));
+        public static Memory of(Inbox inbox, Duration retention, Broker broker, Environment environment) {
+            var keeper = new InboxKeeper(inbox, retention, new SlowestPartition(broker, environment), environment);
+            return new Memory(inbox, new SharedInboxQuery(inbox), keeper);
         }
     }
 
