@@ -56,6 +56,7 @@ public interface TemporaryQueueContract {
 
             assertThat(outcome(other.publish(message("", first.address(), "first"))))
                     .isEqualTo(confirmed());
+            eventually().until(() -> first.received().count() == 1); // two routes need not keep an order
             publishText(other, names, "both");
 
             eventually().until(() -> first.received().texts().equals(List.of("first", "both")));
