@@ -23,6 +23,8 @@
     <module>testkit</module>
     <module>rabbitmq</module>
     <module>postgres</module>
+    <module>kafka-server</module>
+    <module>kafka</module>
     <module>resilience4j</module>
     <module>micrometer</module>
     <module>opentelemetry</module>
@@ -47,6 +49,7 @@
 
     <!-- What Tidings is built on. Spring Boot's own versions are overridden in the modules that use it. -->
     <amqp-client.version>5.37.1</amqp-client.version>
+    <kafka.version>4.4.0</kafka.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <opentelemetry.version>1.62.0</opentelemetry.version>
     <micrometer.version>1.17.2</micrometer.version>

@@ -1,0 +1,130 @@
+package dev.tidings.kafkaserver;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Kafka nodes on 127.0.0.1. They end with this JVM at the latest. Thread-safe. */
+public final class KafkaCluster implements AutoCloseable {
+    private static final String HOST = "127.0.0.1";
+
+    private final List<KafkaNode> nodes;
+
+    private KafkaCluster(List<KafkaNode> nodes) {
+        this.nodes = nodes;
+    }
+
+    /** @param ports gives a free port for the clients of each node, and then one for each controller */
+    public static Builder at(Path directory, IntSupplier ports) {
+        return new Builder(directory.toAbsolutePath(), ports);
+    }
+
+    public List<KafkaNode> nodes() {
+        return nodes;
+    }
+
+    public String bootstrapServers() {
+        return nodes.stream().map(node -> HOST + ":" + node.port()).collect(Collectors.joining(","));
+    }
+
+    /** Starts the nodes that do not run, and waits for all. */
+    public void start() {
+        nodes.forEach(KafkaNode::launch);
+        nodes.forEach(KafkaNode::start);
+    }
+
+    /** Kills all nodes. Their data stays. */
+    @Override
+    public void close() {
+        nodes.forEach(KafkaNode::kill);
+    }
+
+    /** Settings of a cluster. */
+    public static final class Builder {
+        private final Path directory;
+        private final IntSupplier ports;
+        private int size = 1;
+        private IntFunction<Map<String, String>> more = id -> Map.of();
+        private List<String> jvmOptions = List.of(
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote");
+
+        private Builder(Path directory, IntSupplier ports) {
+            this.directory = directory;
+            this.ports = ports;
+        }
+
+        /** Sets the number of nodes (default 1). Their ids begin with 0. */
+        public Builder nodes(int size) {
+            this.size = size;
+            return this;
+        }
+
+        /** Adds or replaces settings, by the id of a node. Its listeners are {@code CLIENT} and {@code CONTROLLER}. */
+        public Builder settings(IntFunction<Map<String, String>> more) {
+            this.more = more;
+            return this;
+        }
+
+        /** Replaces the options for a small heap and a quick start. */
+        public Builder jvmOptions(String... options) {
+            this.jvmOptions = List.of(options);
+            return this;
+        }
+
+        public KafkaCluster start() {
+            var clients = IntStream.generate(ports).limit(size).toArray();
+            var controllers = IntStream.generate(ports).limit(size).toArray();
+            var cluster = new KafkaCluster(IntStream.range(0, size)
+                    .mapToObj(id -> node(id, clients[id], controllers))
+                    .toList());
+            try {
+                cluster.start();
+                return cluster;
+            } catch (RuntimeException e) {
+                cluster.close();
+                throw e;
+            }
+        }
+
+        private KafkaNode node(int id, int port, int[] controllers) {
+            var home = directory.resolve("node-" + id);
+            var settings = smallServer();
+            settings.put("node.id", Integer.toString(id));
+            settings.put("log.dirs", home.resolve("data").toString());
+            settings.put("process.roles", "broker,controller");
+            settings.put(
+                    "listeners", "CLIENT://" + HOST + ":" + port + ",CONTROLLER://" + HOST + ":" + controllers[id]);
+            settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+            settings.put("inter.broker.listener.name", "CLIENT");
+            settings.put("controller.listener.names", "CONTROLLER");
+            settings.put(
+                    "controller.quorum.voters",
+                    IntStream.range(0, size)
+                            .mapToObj(each -> each + "@" + HOST + ":" + controllers[each])
+                            .collect(Collectors.joining(",")));
+            settings.putAll(more.apply(id));
+            return new KafkaNode(id, port, home, settings, jvmOptions);
+        }
+
+        private Properties smallServer() {
+            var settings = new Properties();
+            for (var internal : List.of("offsets.topic", "transaction.state.log")) {
+                settings.put(internal + ".replication.factor", Integer.toString(Math.min(size, 3)));
+                settings.put(internal + ".num.partitions", Integer.toString(size));
+            }
+            settings.put("transaction.state.log.min.isr", "1");
+            settings.put("group.initial.rebalance.delay.ms", "0");
+            settings.put("log.cleaner.dedupe.buffer.size", "4194304");
+            settings.put("log.index.size.max.bytes", "1048576");
+            return settings;
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.tidings.kafka;
+
+import dev.tidings.ConfigurationException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The properties of Kafka's clients: defaults of Tidings, then the user's, then those that the promise needs. */
+final class ClientSettings {
+    /** The longest wait for one answer of the cluster. */
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Kafka's default refuses a body of 1 MiB, which Tidings allows. */
+    static final int LARGEST_RECORD = 4 << 20;
+
+    private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+    private static final AtomicInteger CLIENTS = new AtomicInteger();
+
+    private final Map<String, Object> producer;
+    private final Map<String, Object> consumer;
+    private final Map<String, Object> admin;
+    private final boolean beginsWithOldest;
+
+    ClientSettings(
+            Map<String, Object> common,
+            Map<String, Object> producer,
+            Map<String, Object> consumer,
+            Map<String, Object> admin) {
+        this.producer = merged(common, producer);
+        this.consumer = merged(common, consumer);
+        this.admin = merged(common, admin);
+        this.beginsWithOldest = beginsWithOldest(textOf(this.consumer.getOrDefault("auto.offset.reset", "latest")));
+        completeProducer();
+        completeConsumer();
+        this.admin.put("request.timeout.ms", (int) PATIENCE.toMillis() / 2); // leaves time to ask another node
+        this.admin.put("default.api.timeout.ms", (int) PATIENCE.toMillis());
+    }
+
+    private static Map<String, Object> merged(Map<String, Object> common, Map<String, Object> own) {
+        var all = new HashMap<String, Object>(Map.of("request.timeout.ms", (int) PATIENCE.toMillis()));
+        all.putAll(common);
+        all.putAll(own);
+        return all;
+    }
+
+    private static boolean beginsWithOldest(String reset) {
+        if (!Set.of("earliest", "latest", "none").contains(reset))
+            throw new ConfigurationException(
+                    "Tidings does not support auto.offset.reset=" + reset + ". Use earliest or latest.");
+        return reset.equals("earliest");
+    }
+
+    private void completeProducer() {
+        producer.putIfAbsent("linger.ms", 0); // the messages of a subject wait for each other's confirms
+        producer.putIfAbsent("max.request.size", LARGEST_RECORD);
+        producer.putIfAbsent("max.block.ms", PATIENCE.toMillis());
+        producer.putIfAbsent("delivery.timeout.ms", 2 * numberOf("request.timeout.ms") + numberOf("linger.ms"));
+        producer.replace("acks", "-1", "all");
+        override(producer, "acks", "all", "a confirmed message could be lost");
+        override(producer, "enable.idempotence", "true", "a retry could change the order");
+        override(producer, "retries", null, "delivery.timeout.ms limits them");
+        override(producer, "transactional.id", null, "the database's transaction decides");
+        override(producer, "partitioner.class", null, "the subject alone chooses the partition");
+        var inFlight = "max.in.flight.requests.per.connection";
+        if (numberOf(inFlight) > 5) override(producer, inFlight, "5", "a retry could change the order");
+    }
+
+    private int numberOf(String property) {
+        try {
+            return Integer.parseInt(textOf(producer.getOrDefault(property, 0)));
+        } catch (NumberFormatException e) {
+            throw new ConfigurationException("The Kafka property " + property + " must be a whole number.", e);
+        }
+    }
+
+    private void completeConsumer() {
+        consumer.putIfAbsent("fetch.max.bytes", 2 << 20);
+        // While a poll leaves records behind, the client waits for the empty partitions only (KAFKA-10518).
+        consumer.put("max.poll.records", 10_000);
+        consumer.put("auto.offset.reset", "none");
+        consumer.put("allow.auto.create.topics", false);
+        override(consumer, "enable.auto.commit", "false", "a crash could lose messages");
+        override(consumer, "isolation.level", "read_committed", "aborted records would take effect");
+        override(consumer, "group.id", null, "each subscription is the group with the name of its queue");
+        if (textOf(consumer.get("group.protocol")).equals("consumer")) return; // the server has the further settings
+        consumer.putIfAbsent("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
+        if (consumer.putIfAbsent("heartbeat.interval.ms", 1_000) == null)
+            consumer.putIfAbsent("session.timeout.ms", 10_000);
+    }
+
+    private static void override(Map<String, Object> properties, String name, @Nullable String value, String why) {
+        var given = value == null ? properties.remove(name) : properties.put(name, value);
+        if (given != null && !textOf(given).equals(value))
+            log.warn("Tidings ignores the Kafka property {}={}, because {}", name, given, why);
+    }
+
+    private static String textOf(@Nullable Object value) {
+        return String.valueOf(value).strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether a new subscription also reads the records from before its declaration. */
+    boolean beginsWithOldest() {
+        return beginsWithOldest;
+    }
+
+    String servers() {
+        return String.valueOf(admin.get("bootstrap.servers"));
+    }
+
+    Admin newAdmin() {
+        return Admin.create(named(admin, "admin"));
+    }
+
+    KafkaProducer<byte[], byte[]> newProducer() {
+        return new KafkaProducer<>(named(producer, "producer"), new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    KafkaConsumer<byte[], byte[]> newMember(String group) {
+        var all = named(consumer, group);
+        all.put("group.id", group);
+        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /** Returns a consumer without a group. */
+    KafkaConsumer<byte[], byte[]> newReader(String role, Map<String, Object> more) {
+        var all = named(consumer, role);
+        all.keySet().removeIf(name -> name.startsWith("group."));
+        all.putAll(more);
+        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /** The id must be unique in the JVM, because it names the client's MBeans. */
+    private static Map<String, Object> named(Map<String, Object> properties, String role) {
+        var all = new HashMap<>(properties);
+        all.put("client.id", all.get("client.id") + "-" + role + "-" + CLIENTS.incrementAndGet());
+        return all;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.tidings.kafka;
+
+import dev.tidings.internal.background.AllSteps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+
+/** The clients and the knowledge of a Kafka cluster that all parts of one broker share. Thread-safe. */
+final class Cluster implements AutoCloseable {
+    private final ClientSettings settings;
+    private final Layout layout;
+    private final OnDemand<Admin> admin;
+    private final OnDemand<KafkaProducer<byte[], byte[]>> producer;
+    private final Topics topics;
+    private final RegistryLog registryLog;
+    private final Registry registry;
+    private final ClientState state = new ClientState();
+
+    Cluster(ClientSettings settings, Layout layout) {
+        this.settings = settings;
+        this.layout = layout;
+        this.admin = new OnDemand<>(settings::newAdmin, client -> client.close(Duration.ZERO));
+        this.producer = new OnDemand<>(settings::newProducer, client -> client.close(Duration.ofSeconds(2)));
+        this.topics = new Topics(admin, layout.createsTopics());
+        this.registryLog = new RegistryLog(layout.registry().name(), settings, producer);
+        this.registry = new Registry(registryLog);
+    }
+
+    ClientSettings settings() {
+        return settings;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Admin admin() {
+        return admin.get();
+    }
+
+    OnDemand<KafkaProducer<byte[], byte[]>> producer() {
+        return producer;
+    }
+
+    Topics topics() {
+        return topics;
+    }
+
+    RegistryLog registryLog() {
+        return registryLog;
+    }
+
+    Registry registry() {
+        return registry;
+    }
+
+    ClientState state() {
+        return state;
+    }
+
+    /** Returns the existing topics that a queue reads: its own, and those that any version has bound. */
+    Set<Topic> sourcesOf(String queue) {
+        var names = new ArrayList<>(registry.topicsOf(queue));
+        names.add(layout.topicOf(queue));
+        return topics.existing(names);
+    }
+
+    /** Returns the offsets that a group has committed. */
+    Map<TopicPartition, OffsetAndMetadata> committed(String group) {
+        try {
+            return Calls.answer(admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+        } catch (GroupIdNotFoundException e) {
+            return Map.of();
+        }
+    }
+
+    @Override
+    public void close() {
+        AllSteps.run(List.of(admin::close, registryLog::close, producer::close));
+    }
+}

@@ -1,0 +1,20 @@
+package dev.tidings.kafka;
+
+import dev.tidings.spi.IncomingMessage;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** The message of one record. */
+record Fetched(long offset, IncomingMessage message) {
+    /** The usual heap of a message beside its body. */
+    private static final int OVERHEAD = 500;
+
+    /** @param ownTopic stands for the default exchange */
+    static Fetched of(ConsumerRecord<byte[], byte[]> record, Topic topic, String queue, String ownTopic) {
+        var exchange = topic.name().equals(ownTopic) ? "" : topic.name();
+        return new Fetched(record.offset(), Records.incoming(record, queue, exchange, topic.id()));
+    }
+
+    long bytes() {
+        return (long) OVERHEAD + message.body().length;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.tidings.kafka;
+
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps this instance in the group of a queue while it consumes. Otherwise the other instances get its partitions. */
+final class GroupReader extends QueueReader {
+    /** For so long, the unsettled deliveries of a closed consumption keep the partitions here. */
+    private static final Duration LONGEST_STAY = Duration.ofMinutes(1);
+
+    /** A missing right on a topic shows only at the first fetch or commit. */
+    private static final Duration PROVEN_AFTER = Duration.ofSeconds(1);
+
+    private final Supervisor supervisor;
+    private final Interval looks = new Interval(Duration.ofMillis(500));
+    private @Nullable Member member;
+    private long consumedAt;
+    private long unprovenAt;
+
+    GroupReader(String queue, Cluster cluster, Supervisor supervisor) {
+        super(queue, cluster);
+        this.supervisor = supervisor;
+    }
+
+    @Override
+    Duration fetch() {
+        long now = System.nanoTime();
+        if (dispatcher.prefetch() > 0) consumedAt = now;
+        else if (!dispatcher.any(Partition::isBusy) || now - consumedAt > LONGEST_STAY.toNanos()) {
+            leave();
+            resolve();
+            return Duration.ofHours(1); // the next consumption wakes it
+        }
+        if (cluster.state().isConnected() && (member == null || looks.isOver())) follow();
+        var current = member;
+        if (current == null) return SOON;
+        if (!current.isWorking()) unprovenAt = now;
+        current.poll();
+        if (now - unprovenAt > PROVEN_AFTER.toNanos()) resolve();
+        return Duration.ZERO;
+    }
+
+    /** Joins anew when a topic is bound, replaced or enlarged. */
+    private void follow() {
+        var sources = cluster.registry().hasQueue(queue) ? cluster.sourcesOf(queue) : Set.<Topic>of();
+        if (member != null && member.reads(sources)) return;
+        leave();
+        if (sources.isEmpty()) report("the queue has no topic", "Declare the queue, and provide its topics.");
+        else member = new Member(queue, supervisor.isOrdered(queue), sources, dispatcher, cluster);
+    }
+
+    @Override
+    void leave() {
+        var former = member;
+        member = null;
+        if (former != null) former.leave();
+    }
+
+    @Override
+    String rights() {
+        return "Grant Read on the group " + queue + ", on the topic "
+                + cluster.layout().topicOf(queue) + " and on "
+                + cluster.registry().topicsOf(queue) + ".";
+    }
+}

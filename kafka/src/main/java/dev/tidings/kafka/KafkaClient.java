@@ -1,0 +1,159 @@
+package dev.tidings.kafka;
+
+import dev.tidings.BrokerCondition;
+import dev.tidings.BrokerStatus;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Delivery;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.PublishOutcome;
+import dev.tidings.spi.QueueDepth;
+import dev.tidings.spi.TemporaryConsumer;
+import dev.tidings.spi.Topology;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
+
+/** The broker that {@link KafkaBroker} describes. Its supervisor and the reader of each queue have a thread. */
+final class KafkaClient implements Broker {
+    private static final Set<Capability> CAPABILITIES = Set.of(Capability.KEYS);
+    private static final Duration READERS_END_WITHIN = Duration.ofSeconds(7);
+
+    private enum Phase {
+        NEW,
+        RUNNING,
+        CLOSED
+    }
+
+    private final Cluster cluster;
+    private final Supervisor supervisor;
+    private final Publishing publishing;
+    private final Lags lags;
+    private final List<QueueReader> readers = new CopyOnWriteArrayList<>();
+    private final Map<String, QueueReader> groups = new HashMap<>(); // guarded by this
+    private Phase phase = Phase.NEW; // guarded by this
+
+    KafkaClient(Cluster cluster) {
+        this.cluster = cluster;
+        this.supervisor = new Supervisor(cluster);
+        this.publishing = new Publishing(cluster);
+        this.lags = new Lags(cluster);
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return CAPABILITIES;
+    }
+
+    @Override
+    public String system() {
+        return "kafka";
+    }
+
+    @Override
+    public synchronized void start() {
+        if (phase != Phase.NEW) return;
+        phase = Phase.RUNNING;
+        cluster.state().started();
+        supervisor.task().start();
+        readers.forEach(reader -> reader.task.start());
+    }
+
+    @Override
+    public CompletionStage<Void> declare(Topology topology) {
+        return supervisor.declare(topology);
+    }
+
+    @Override
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+        return publish(message, null, true);
+    }
+
+    @Override
+    public CompletionStage<PublishOutcome> publish(OutgoingMessage message, @Nullable String key, boolean mustRoute) {
+        return publishing.publish(message, key, mustRoute);
+    }
+
+    @Override
+    public synchronized Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver) {
+        return consumeWith(
+                groups.computeIfAbsent(queue, name -> new GroupReader(name, cluster, supervisor)), prefetch, receiver);
+    }
+
+    @Override
+    public synchronized Consumption consumeTemporary(
+            String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
+        return consumeWith(new TemporaryReader(name, bindings, consumer, cluster), prefetch, consumer::delivered);
+    }
+
+    private Consumption consumeWith(QueueReader reader, int prefetch, Consumer<Delivery> receiver) {
+        if (phase == Phase.CLOSED) reader.stop();
+        var consumption = reader.dispatcher.consume(prefetch, receiver);
+        readers.removeIf(each -> each.task.isStopping());
+        if (!readers.contains(reader)) readers.add(reader);
+        if (phase == Phase.RUNNING) reader.task.start();
+        reader.task.wake();
+        return consumption;
+    }
+
+    @Override
+    public Map<String, QueueDepth> depths(Collection<String> queues) {
+        if (!cluster.state().isConnected()) return Map.of();
+        var depths = lags.depths(queues);
+        for (var reader : readers) {
+            var depth = reader instanceof TemporaryReader temporary && queues.contains(reader.queue)
+                    ? temporary.depth()
+                    : null;
+            if (depth != null) depths.put(reader.queue, depth);
+        }
+        return depths;
+    }
+
+    @Override
+    public Map<String, Duration> ages(Collection<String> queues) {
+        return cluster.state().isConnected() ? lags.ages(queues) : Map.of();
+    }
+
+    @Override
+    public BrokerStatus status() {
+        return cluster.state().status();
+    }
+
+    @Override
+    public List<BrokerCondition> conditions() {
+        return cluster.state().conditions();
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (phase == Phase.CLOSED) return;
+            phase = Phase.CLOSED;
+        }
+        long deadline = System.nanoTime() + (cluster.state().isConnected() ? READERS_END_WITHIN.toNanos() : 0);
+        cluster.state().stopped();
+        supervisor.task().stop();
+        var ending = List.copyOf(readers);
+        ending.forEach(QueueReader::stop);
+        try {
+            for (var reader : ending)
+                if (!reader.task.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()))) reader.task.interrupt();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        supervisor.task().interrupt();
+        lags.close();
+        try {
+            cluster.close();
+        } catch (InterruptException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package dev.tidings.kafka;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One membership in the consumer group of a queue, for a fixed set of topics. Used by one thread. */
+final class Member implements ConsumerRebalanceListener {
+    private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+    private static final Duration FOR_ACKS = Duration.ofSeconds(5);
+    private static final Duration SHORT_POLL = Duration.ofMillis(10);
+
+    private final String queue;
+    private final String ownTopic;
+    private final boolean isOrdered;
+    private final Map<String, Topic> topics = new HashMap<>();
+    private final Dispatcher dispatcher;
+    private final Cluster cluster;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Commits commits;
+    private final Barrier barrier;
+    private final Map<TopicPartition, Partition> owned = new HashMap<>();
+    private final Interval positions = new Interval(Duration.ofSeconds(1));
+    private boolean isWorking;
+
+    Member(String queue, boolean isOrdered, Set<Topic> sources, Dispatcher dispatcher, Cluster cluster) {
+        this.queue = queue;
+        this.ownTopic = cluster.layout().topicOf(queue);
+        this.isOrdered = isOrdered;
+        this.dispatcher = dispatcher;
+        this.cluster = cluster;
+        for (var topic : sources) topics.put(topic.name(), topic);
+        this.consumer = cluster.settings().newMember(queue);
+        this.commits = new Commits(queue, consumer, dispatcher, cluster);
+        this.barrier = new Barrier(
+                queue,
+                sources.stream().filter(each -> !each.name().equals(ownTopic)).toList(),
+                dispatcher,
+                cluster);
+        consumer.subscribe(topics.keySet(), this);
+    }
+
+    boolean reads(Set<Topic> sources) {
+        return sources.equals(Set.copyOf(topics.values()));
+    }
+
+    /** Returns whether the group has admitted this member. */
+    boolean isWorking() {
+        return isWorking;
+    }
+
+    /** Fetches and commits once. After an exception, the caller must {@link #leave}. */
+    void poll() {
+        var fenced = dispatcher.read(
+                () -> owned.values().stream().filter(Partition::isFenced).toList());
+        try {
+            accept(consumer.poll(throttle(fenced)));
+        } catch (OffsetOutOfRangeException e) {
+            unlessOutage(() -> skipLost(e));
+        }
+        if (positions.isOver()) unlessOutage(this::notePositions);
+        commits.advance(owned.values());
+        if (cluster.state().isConnected()) unlessOutage(() -> barrier.advance(fenced));
+    }
+
+    /**
+     * Returns the time for the next poll. It pauses all partitions together: a fetch for the empty ones alone would wait
+     * at the server, and hold up the next fetch of the others.
+     */
+    private Duration throttle(List<Partition> fenced) {
+        dispatcher.awaitNeed(Commits.EVERY);
+        boolean isFull = dispatcher.isFull();
+        var paused = Set.copyOf(
+                isFull ? owned.keySet() : fenced.stream().map(Partition::id).toList());
+        if (!paused.equals(consumer.paused())) {
+            var assigned = consumer.assignment();
+            consumer.pause(assigned.stream().filter(paused::contains).toList());
+            consumer.resume(
+                    assigned.stream().filter(each -> !paused.contains(each)).toList());
+        }
+        if (commits.hasFailed()) return Commits.EVERY;
+        if (isFull || dispatcher.any(Partition::isAtMark)) return Duration.ZERO;
+        return dispatcher.any(each -> each.fetchedTo() > each.mark()) ? SHORT_POLL : Commits.EVERY;
+    }
+
+    private void accept(ConsumerRecords<byte[], byte[]> records) {
+        var filter = new BindingFilter(queue, cluster);
+        for (var id : records.partitions()) {
+            var partition = requireNonNull(owned.get(id), "records of a partition that is not assigned");
+            var all = records.records(id);
+            var wanted = new ArrayList<Fetched>(all.size());
+            long to = all.getLast().offset() + 1;
+            for (var record : all) {
+                var verdict = id.topic().equals(ownTopic) ? BindingFilter.Verdict.DELIVER : filter.judge(record);
+                if (verdict == BindingFilter.Verdict.DELIVER)
+                    wanted.add(Fetched.of(record, partition.topic(), queue, ownTopic));
+                if (verdict != BindingFilter.Verdict.UNKNOWN) continue;
+                to = record.offset();
+                consumer.seek(id, to);
+                break;
+            }
+            fetched(partition, wanted, to);
+        }
+    }
+
+    private void fetched(Partition partition, List<Fetched> records, long to) {
+        dispatcher.change(() -> partition.fetched(records, to));
+    }
+
+    /** Passes offsets that bring no record, such as those of transactions' markers. */
+    private void notePositions() {
+        var assigned = consumer.assignment();
+        owned.forEach((id, partition) -> {
+            if (!assigned.contains(id)) return;
+            long position = consumer.position(id, Commits.EVERY);
+            fetched(partition, List.of(), position);
+            if (dispatcher.read(partition::suspectsUnfetched))
+                consumer.currentLag(id).ifPresent(lag -> dispatcher.change(() -> partition.endsAt(position + lag)));
+        });
+    }
+
+    /** Notes each loss for the operator before it goes on. */
+    private void skipLost(OffsetOutOfRangeException failure) {
+        var beginnings = cluster.topics().beginnings(failure.partitions());
+        failure.offsetOutOfRangePartitions().forEach((id, offset) -> {
+            long beginning = requireNonNull(beginnings.get(id));
+            cluster.registry().lost(queue, id, offset, Math.max(0, beginning - offset));
+            if (offset < beginning) {
+                log.error(
+                        "Kafka has deleted unread records, queue={} partition={} count={}",
+                        queue,
+                        id,
+                        beginning - offset);
+                consumer.seek(id, beginning);
+                return;
+            }
+            var divergent = failure instanceof LogTruncationException cut
+                    ? cut.divergentOffsets().get(id)
+                    : null;
+            long again = divergent == null ? beginning : divergent.offset();
+            log.error(
+                    "Kafka has lost the end of a partition, queue={} partition={}; reading again from {}",
+                    queue,
+                    id,
+                    again);
+            var former = remove(List.of(id), Duration.ZERO).getFirst();
+            own(
+                    id,
+                    Checkpoint.at(Math.min(
+                            again, dispatcher.read(() -> former.checkpoint(0)).offset())));
+        });
+    }
+
+    private void unlessOutage(Runnable step) {
+        try {
+            step.run();
+        } catch (RetriableException e) {
+            log.debug("Kafka does not answer, queue={}: {}", queue, Calls.reasonOf(e));
+        }
+    }
+
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
+        isWorking = true;
+        if (assigned.isEmpty()) return;
+        var committed = consumer.committed(Set.copyOf(assigned), ClientSettings.PATIENCE);
+        for (var id : assigned) {
+            var checkpoint = Checkpoint.of(committed.get(id), topicOf(id));
+            own(id, checkpoint == null ? withoutCommit(id) : checkpoint);
+        }
+    }
+
+    private Checkpoint withoutCommit(TopicPartition id) {
+        long offset = cluster.registry().fallback(queue, topicOf(id), id.partition());
+        if (cluster.registry().hasCopy(queue, topicOf(id), id.partition()))
+            log.warn(
+                    "the group's offset has expired or was deleted, queue={} partition={}; going on from its copy {}",
+                    queue,
+                    id,
+                    offset);
+        return Checkpoint.at(offset);
+    }
+
+    private Topic topicOf(TopicPartition id) {
+        return requireNonNull(topics.get(id.topic()));
+    }
+
+    private void own(TopicPartition id, Checkpoint start) {
+        remove(List.of(id), Duration.ZERO);
+        var partition = new Partition(topicOf(id), id.partition(), start);
+        if (isOrdered && id.topic().equals(ownTopic) && topics.size() > 1) partition.fence(start.offset());
+        consumer.seek(id, start.offset());
+        owned.put(id, partition);
+        dispatcher.add(partition);
+    }
+
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
+        commits.handOver(remove(revoked, FOR_ACKS));
+    }
+
+    /** Others may own them already, so nothing is committed. */
+    @Override
+    public void onPartitionsLost(Collection<TopicPartition> lost) {
+        remove(lost, Duration.ZERO);
+    }
+
+    private List<Partition> remove(Collection<TopicPartition> ids, Duration forAcks) {
+        var partitions =
+                ids.stream().map(owned::remove).filter(Objects::nonNull).toList();
+        dispatcher.remove(partitions, forAcks);
+        commits.forget(partitions);
+        return partitions;
+    }
+
+    void leave() {
+        try {
+            onPartitionsRevoked(List.copyOf(owned.keySet()));
+        } catch (KafkaException e) {
+            log.debug("left without a commit, queue={}: {}", queue, Calls.reasonOf(e));
+        } finally {
+            Calls.close(consumer, Duration.ofSeconds(2));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dev.tidings.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tidings.AttributeRules;
+import dev.tidings.MessageProperties;
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.OutgoingMessage;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The conversion between messages and records.
+ *
+ * @see <a href="https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/bindings/kafka-protocol-binding.md">Kafka binding</a>
+ */
+final class Records {
+    /** The topic and the routing key. Other programs copy headers to other topics, where ours mean nothing. */
+    private static final String ROUTE = "tidings-route";
+
+    private static final String CONTENT_TYPE = "content-type";
+    private static final String CONTENT_ENCODING = "content-encoding";
+    private static final String ID = "tidings-id";
+    private static final String CORRELATION_ID = "tidings-correlation-id";
+    private static final String REPLY_TO = "tidings-reply-to";
+    private static final String TYPE = "tidings-type";
+    private static final String APP = "tidings-app";
+    private static final String TIME = "tidings-time";
+    private static final Set<String> OURS = Set.of(ROUTE, ID, CORRELATION_ID, REPLY_TO, TYPE, APP, TIME);
+    private static final String ATTRIBUTE = "cloudEvents_";
+    private static final String ATTRIBUTE_ON_KAFKA = "ce_";
+    private static final int LONGEST_KEY = 255;
+
+    private Records() {}
+
+    /** Chooses the partition as Kafka's own producer does. The record gets the time of sending, for the retention. */
+    static ProducerRecord<byte[], byte[]> outgoing(
+            OutgoingMessage message, @Nullable String subject, String topic, int partitions) {
+        var properties = message.properties();
+        var name = subject != null ? subject : properties.messageId();
+        var key = name == null ? null : name.getBytes(UTF_8);
+        int partition = key == null ? 0 : Utils.toPositive(Utils.murmur2(key)) % partitions;
+        var record = new ProducerRecord<byte[], byte[]>(topic, partition, key, message.body());
+        var headers = record.headers();
+        properties
+                .headers()
+                .forEach((header, value) -> add(headers, renamed(header, ATTRIBUTE, ATTRIBUTE_ON_KAFKA), value));
+        add(headers, CONTENT_TYPE, properties.contentType());
+        add(headers, CONTENT_ENCODING, properties.contentEncoding());
+        add(headers, ID, properties.messageId());
+        add(headers, CORRELATION_ID, properties.correlationId());
+        add(headers, REPLY_TO, properties.replyTo());
+        add(headers, TYPE, properties.type());
+        add(headers, APP, properties.appId());
+        var time = properties.timestamp();
+        if (time != null) add(headers, TIME, Long.toString(time.toEpochMilli()));
+        add(headers, ROUTE, topic + " " + message.routingKey());
+        return record;
+    }
+
+    private static void add(Headers headers, String name, @Nullable Object value) {
+        if (value != null) headers.add(name, HeaderValues.write(value));
+    }
+
+    private static String renamed(String name, String prefix, String other) {
+        return name.startsWith(prefix) ? other + name.substring(prefix.length()) : name;
+    }
+
+    /** Returns null for the record of another program. */
+    static @Nullable String routingKey(ConsumerRecord<byte[], byte[]> record) {
+        var header = record.headers().lastHeader(ROUTE);
+        if (header == null || header.value() == null) return null;
+        var route = new String(header.value(), UTF_8);
+        int space = record.topic().length();
+        return route.startsWith(record.topic()) && route.startsWith(" ", space) ? route.substring(space + 1) : null;
+    }
+
+    /** Takes any record. The last of several headers with one name counts. */
+    static IncomingMessage incoming(
+            ConsumerRecord<byte[], byte[]> record, String queue, String exchange, String topicId) {
+        var headers = new HashMap<String, Object>();
+        for (var header : record.headers())
+            if (header.value() != null)
+                headers.put(renamed(header.key(), ATTRIBUTE_ON_KAFKA, ATTRIBUTE), HeaderValues.read(header.value()));
+        var body = record.value() == null ? new byte[0] : record.value();
+        var routingKey = routingKey(record);
+        if (routingKey != null) return new IncomingMessage(queue, exchange, routingKey, own(headers), body);
+        var properties = foreign(record, headers, topicId);
+        return new IncomingMessage(queue, exchange, exchange.isEmpty() ? queue : exchange, properties, body);
+    }
+
+    private static MessageProperties own(Map<String, Object> headers) {
+        headers.remove(ROUTE);
+        return new MessageProperties(
+                take(headers, CONTENT_TYPE),
+                take(headers, CONTENT_ENCODING),
+                take(headers, ID),
+                take(headers, CORRELATION_ID),
+                take(headers, REPLY_TO),
+                take(headers, TYPE),
+                take(headers, APP),
+                timeOf(take(headers, TIME)),
+                headers);
+    }
+
+    private static MessageProperties foreign(
+            ConsumerRecord<byte[], byte[]> record, Map<String, Object> headers, String topicId) {
+        headers.keySet().removeAll(OURS);
+        if (record.key() != null && record.key().length > 0) headers.put("kafka-key", textOf(record.key()));
+        if (record.value() == null) headers.put("kafka-tombstone", "true");
+        var id = topicId + ":" + record.partition() + ":" + record.offset();
+        var time = record.timestamp() < 0 ? null : Instant.ofEpochMilli(record.timestamp());
+        return new MessageProperties(
+                take(headers, CONTENT_TYPE),
+                take(headers, CONTENT_ENCODING),
+                id,
+                null,
+                null,
+                null,
+                null,
+                time,
+                headers);
+    }
+
+    /** Returns a text that can be a subject, the same for equal keys. */
+    private static String textOf(byte[] key) {
+        if (key.length <= LONGEST_KEY
+                && HeaderValues.textOrBytes(key) instanceof String text
+                && AttributeRules.isSubject(text)) return text;
+        return 2 * key.length <= LONGEST_KEY
+                ? HexFormat.of().formatHex(key)
+                : UUID.nameUUIDFromBytes(key).toString();
+    }
+
+    private static @Nullable String take(Map<String, Object> headers, String name) {
+        return headers.remove(name) instanceof String text ? text : null;
+    }
+
+    private static @Nullable Instant timeOf(@Nullable String millis) {
+        try {
+            return millis == null ? null : Instant.ofEpochMilli(Long.parseLong(millis));
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+}

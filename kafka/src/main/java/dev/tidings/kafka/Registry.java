@@ -1,0 +1,183 @@
+package dev.tidings.kafka;
+
+import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.spi.Topology;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues and bindings that all services share, as of the last {@link RegistryLog#refresh}. Thread-safe.
+ *
+ * <p>Keys and values are words with spaces between them. Releases share this format, and ignore unknown keys:
+ *
+ * <pre>
+ * topic TOPIC TOPIC-ID                        the number of partitions that publishers use
+ * queue QUEUE
+ * binding TOPIC QUEUE PATTERN
+ * start QUEUE TOPIC                           TOPIC-ID, and the first offset of each partition
+ * offset QUEUE TOPIC PARTITION                TOPIC-ID, and a copy of the committed offset
+ * lost QUEUE TOPIC PARTITION OFFSET           the number of lost records, 0 if unknown
+ * temporary ADDRESS                           the time of renewal, the topic for replies, and pairs of TOPIC PATTERN
+ * </pre>
+ */
+final class Registry {
+    /** The owner of a temporary queue renews it so often. */
+    static final Duration RENEWAL = Duration.ofMinutes(1);
+
+    private final RegistryLog log;
+
+    Registry(RegistryLog log) {
+        this.log = log;
+    }
+
+    /** Returns 0 if no number is recorded. */
+    int partitionsOf(Topic topic) {
+        var recorded = log.get(key("topic", topic.name(), topic.id()));
+        return recorded == null ? 0 : Integer.parseInt(recorded);
+    }
+
+    /** Records the partitions of new topics. Call it after a refresh. */
+    void addTopics(Collection<Topic> topics) {
+        putAbsent(topics.stream()
+                .collect(Collectors.toMap(
+                        topic -> key("topic", topic.name(), topic.id()), topic -> Integer.toString(topic.size()))));
+    }
+
+    boolean hasQueue(String queue) {
+        return log.get(key("queue", queue)) != null;
+    }
+
+    void addQueues(Collection<String> queues) {
+        putAbsent(queues.stream().collect(Collectors.toMap(queue -> key("queue", queue), queue -> "")));
+    }
+
+    void addBindings(Collection<Topology.Binding> bindings) {
+        putAbsent(bindings.stream()
+                .collect(Collectors.toMap(
+                        each -> key("binding", each.exchange(), each.queue(), each.pattern()), each -> "")));
+    }
+
+    private void putAbsent(Map<String, String> entries) {
+        var absent = new HashMap<>(entries);
+        absent.keySet().removeIf(key -> log.get(key) != null);
+        log.put(absent);
+    }
+
+    /** Returns the bound topics of a queue. Bindings count only once the start is recorded. */
+    Set<String> topicsOf(String queue) {
+        return log.below(key("start", queue)).keySet();
+    }
+
+    boolean isBound(String queue, String topic, String routingKey) {
+        return log.below(key("binding", topic, queue)).keySet().stream()
+                .anyMatch(pattern -> matches(pattern, routingKey));
+    }
+
+    /** Returns whether any queue gets such a message. */
+    boolean routes(String topic, String routingKey) {
+        for (var binding : log.below(key("binding", topic)).keySet()) {
+            var words = words(binding);
+            if (matches(words.getLast(), routingKey) && startedOn(words.getFirst(), topic) != null) return true;
+        }
+        for (var temporary : log.below("temporary").values()) {
+            var words = words(temporary);
+            if (isOlder(temporary, RENEWAL.multipliedBy(3))) continue;
+            for (int i = 2; i + 1 < words.size(); i += 2)
+                if (words.get(i).equals(topic) && matches(words.get(i + 1), routingKey)) return true;
+        }
+        return false;
+    }
+
+    static boolean matches(String pattern, String routingKey) {
+        return pattern.equals(routingKey) || new KeyPattern(pattern).matches(routingKey);
+    }
+
+    /** Returns the id that the topic had when the queue was bound; null if it is not bound. */
+    @Nullable
+    String startedOn(String queue, String topic) {
+        var start = log.get(key("start", queue, topic));
+        return start == null ? null : words(start).getFirst();
+    }
+
+    /** @param offsets a partition without one is read from its first record */
+    void start(String queue, Topic topic, Map<TopicPartition, Long> offsets) {
+        var value = new StringBuilder(topic.id());
+        for (var partition : topic.partitions()) value.append(' ').append(offsets.getOrDefault(partition, 0L));
+        log.put(Map.of(key("start", queue, topic.name()), value.toString()));
+    }
+
+    /** Returns where a group without a committed offset goes on. */
+    long fallback(String queue, Topic topic, int partition) {
+        var copy = offsetsIn(key("offset", queue, topic.name(), partition), topic);
+        if (!copy.isEmpty()) return Long.parseLong(copy.getFirst());
+        var start = offsetsIn(key("start", queue, topic.name()), topic);
+        return partition < start.size() ? Long.parseLong(start.get(partition)) : 0;
+    }
+
+    boolean hasCopy(String queue, Topic topic, int partition) {
+        return !offsetsIn(key("offset", queue, topic.name(), partition), topic).isEmpty();
+    }
+
+    private List<String> offsetsIn(String key, Topic topic) {
+        var words = words(Objects.requireNonNullElse(log.get(key), ""));
+        return words.getFirst().equals(topic.id()) ? words.subList(1, words.size()) : List.of();
+    }
+
+    /** Copies a committed offset without waiting, because Kafka forgets those of a group without members. */
+    void copy(String queue, Topic topic, int partition, long offset) {
+        var key = key("offset", queue, topic.name(), partition);
+        var value = key(topic.id(), offset);
+        if (value.equals(log.get(key))) return;
+        var unused = log.send(key, value);
+    }
+
+    /** @param count 0 if it is unknown */
+    void lost(String queue, TopicPartition partition, long offset, long count) {
+        log.put(Map.of(key("lost", queue, partition.topic(), partition.partition(), offset), Long.toString(count)));
+    }
+
+    /** Returns the topic for the messages to a temporary queue; null if the queue has ended. */
+    @Nullable
+    String topicOfTemporary(String address) {
+        var temporary = log.get(key("temporary", address));
+        return temporary == null ? null : words(temporary).get(1);
+    }
+
+    /** Also removes the queues of processes that were killed long ago. */
+    void renewTemporary(String address, String topic, Set<Topology.Binding> bindings) {
+        var value = new StringBuilder(key(Instant.now(), topic));
+        for (var binding : bindings) value.append(' ').append(key(binding.exchange(), binding.pattern()));
+        log.put(Map.of(key("temporary", address), value.toString()));
+        log.below("temporary").forEach((other, temporary) -> {
+            if (isOlder(temporary, Duration.ofDays(1))) endTemporary(other);
+        });
+    }
+
+    void endTemporary(String address) {
+        var unused = log.send(key("temporary", address), null);
+    }
+
+    private static boolean isOlder(String temporary, Duration age) {
+        return Instant.parse(words(temporary).getFirst()).plus(age).isBefore(Instant.now());
+    }
+
+    private static String key(Object... words) {
+        var key = new StringJoiner(" ");
+        for (var word : words) key.add(word.toString());
+        return key.toString();
+    }
+
+    private static List<String> words(String text) {
+        return List.of(text.split(" ", -1));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.tidings.kafka;
+
+import dev.tidings.kafkaserver.KafkaCluster;
+import dev.tidings.kafkaserver.KafkaNode;
+import dev.tidings.spi.Broker;
+import dev.tidings.testkit.contract.broker.BrokerFixture;
+import dev.tidings.testkit.rabbit.FreePort;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+
+/** One node for all tests of this JVM. It ends with the JVM. */
+final class SharedKafka implements BrokerFixture {
+    private static @Nullable KafkaCluster cluster;
+
+    private final UnaryOperator<KafkaBroker.Builder> settings;
+
+    SharedKafka(UnaryOperator<KafkaBroker.Builder> settings) {
+        this.settings = settings;
+    }
+
+    static synchronized KafkaCluster cluster() {
+        if (cluster == null)
+            cluster = KafkaCluster.at(Path.of("target", "kafka-" + UUID.randomUUID()), FreePort::take)
+                    .settings(id -> Map.of(
+                            "group.consumer.heartbeat.interval.ms",
+                            "500",
+                            "group.consumer.min.heartbeat.interval.ms",
+                            "500"))
+                    .start();
+        return cluster;
+    }
+
+    static KafkaBroker.Builder builder() {
+        return KafkaBroker.builder(cluster().bootstrapServers(), "test");
+    }
+
+    static Admin admin() {
+        return Admin.create(Map.of("bootstrap.servers", cluster().bootstrapServers()));
+    }
+
+    /** Returns the producer of another program. */
+    static KafkaProducer<byte[], byte[]> producer(Map<String, Object> more) {
+        var all = new HashMap<>(more);
+        all.put("bootstrap.servers", cluster().bootstrapServers());
+        return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    @Override
+    public Broker connect() {
+        return settings.apply(builder()).build();
+    }
+
+    @Override
+    public void dropConnections() {
+        stop();
+        start();
+    }
+
+    @Override
+    public void stop() {
+        cluster().nodes().forEach(KafkaNode::stop);
+    }
+
+    @Override
+    public void start() {
+        cluster().start();
+    }
+}
