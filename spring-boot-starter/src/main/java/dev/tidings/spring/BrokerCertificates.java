@@ -43,6 +43,17 @@ final class BrokerCertificates {
 
     /** @param key the property that names the bundle */
     Supplier<SSLContext> ofBundle(String key, String name) {
+        var bundle = bundle(key, name);
+        if (bundle.get().getOptions().isSpecified())
+            log.warn(
+                    "the options of SSL bundle {} do not apply to the broker. Set jdk.tls.client.protocols and"
+                            + " jdk.tls.client.cipherSuites instead",
+                    name);
+        return () -> bundle.get().createSslContext();
+    }
+
+    /** @param key the property that names the bundle */
+    Supplier<SslBundle> bundle(String key, String name) {
         var bundles = context.getBeanProvider(SslBundles.class).getIfAvailable();
         List<String> names = bundles == null ? List.of() : bundles.getBundleNames();
         if (bundles == null || !names.contains(name))
@@ -53,15 +64,11 @@ final class BrokerCertificates {
         // Without a handler, Boot warns that a reload has no effect.
         bundles.addBundleUpdateHandler(
                 name, updated -> log.info("SSL bundle {} reloaded; the next connection to the broker uses it", name));
-        if (bundles.getBundle(name).getOptions().isSpecified())
-            log.warn(
-                    "the options of SSL bundle {} do not apply to the broker. Set jdk.tls.client.protocols and"
-                            + " jdk.tls.client.cipherSuites instead",
-                    name);
-        return tried(
+        var unused = tried(
                 key,
                 "Correct the bundle " + name + ".",
                 () -> bundles.getBundle(name).createSslContext());
+        return () -> bundles.getBundle(name);
     }
 
     void warnOfDisabledChecks(SpringRabbitProperties.Ssl ssl) {

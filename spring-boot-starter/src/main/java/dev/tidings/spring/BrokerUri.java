@@ -21,7 +21,7 @@ final class BrokerUri {
                     URI_KEY,
                     "is not set",
                     URI_REMEDY + " Or set spring.rabbitmq.host and its credentials."
-                            + " To run without RabbitMQ, set tidings.broker.type=postgres.");
+                            + " To run without RabbitMQ, set tidings.broker.type=postgres or kafka.");
         return parsed(uri);
     }
 

@@ -19,8 +19,8 @@ class RabbitBrokerConfiguration {
         if (!TidingsProperties.Broker.hasAmqpClient())
             throw new InvalidPropertyException(
                     "tidings.broker.type",
-                    "is not postgres, and the client for RabbitMQ is missing",
-                    "Set it to postgres, or add the dependency com.rabbitmq:amqp-client.");
+                    "is not postgres or kafka, and the client for RabbitMQ is missing",
+                    "Set it to postgres or kafka, or add the dependency com.rabbitmq:amqp-client.");
         var settings = properties.broker();
         var builder = BrokerLogin.of(settings, context)
                 .builder()

@@ -67,6 +67,7 @@ import org.springframework.util.StringUtils;
 @Import({
     RabbitBrokerConfiguration.class,
     PostgresBrokerConfiguration.class,
+    KafkaBrokerConfiguration.class,
     JsonFormatConfiguration.class,
     SpringTransactionsConfiguration.class,
     StoreConfiguration.class,

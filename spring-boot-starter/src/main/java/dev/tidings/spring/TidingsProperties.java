@@ -38,7 +38,7 @@ import org.springframework.util.unit.DataSize;
  *     read both spellings. Default: only the names of the components, for writing and reading.
  * @param subscriptions Settings of a subscribed queue, such as '"email.user.created.queue".concurrency',
  *     '.at-least-once' or '.batched'.
- * @param broker The transport: RabbitMQ or PostgreSQL.
+ * @param broker The transport: RabbitMQ, PostgreSQL or Kafka.
  * @param store Outbox and inbox.
  * @param personalData Encryption of record components with @Personal.
  * @param limits Limits for received messages.
@@ -78,13 +78,14 @@ record TidingsProperties(
     /**
      * The transport.
      *
-     * @param type Where the queues are: 'rabbitmq' or 'postgres'.
+     * @param type Where the queues are: 'rabbitmq', 'postgres' or 'kafka'.
      * @param postgres Settings for the type 'postgres'.
+     * @param kafka Settings for the type 'kafka', beside 'spring.kafka.*'.
      * @param uri Address and credentials: 'amqp://user:password@host:5672/vhost', or 'amqps://' for TLS. Separate
      *     the nodes of a cluster with commas. Default: a RabbitConnectionDetails bean, else 'spring.rabbitmq.*'.
      * @param sslBundle Name of the SSL bundle for 'tidings.broker.uri'. Default: the JVM's certificates.
      * @param topology Whether Tidings declares exchanges, queues and bindings ('declare'), only checks them ('verify')
-     *     or does neither ('off').
+     *     or does neither ('off'). On Kafka, 'off' is the same as 'verify'.
      * @param existingQueues Queues that Tidings uses as they are, and never creates.
      * @param existingExchanges Exchanges that Tidings uses as they are, and never creates.
      * @param confirmTimeout Time that a publish waits for the broker's confirm.
@@ -95,6 +96,7 @@ record TidingsProperties(
     record Broker(
             @DefaultValue("rabbitmq") BrokerType type,
             @DefaultValue PostgresQueues postgres,
+            @DefaultValue KafkaTopics kafka,
             @Nullable String uri,
             @Nullable String sslBundle,
             @DefaultValue("declare") TopologyMode topology,
@@ -105,7 +107,7 @@ record TidingsProperties(
             @Nullable Integer priority) {
 
         Broker {
-            if (type == BrokerType.RABBITMQ && postgres.url() != null)
+            if (type != BrokerType.POSTGRES && postgres.url() != null)
                 throw new InvalidPropertyException(
                         "tidings.broker.postgres.url",
                         "is set, but tidings.broker.type is not postgres",
@@ -134,7 +136,24 @@ record TidingsProperties(
 
     enum BrokerType {
         RABBITMQ,
-        POSTGRES
+        POSTGRES,
+        KAFKA
+    }
+
+    /**
+     * Topics in Kafka.
+     *
+     * @param prefix Prefix of the topics of Tidings itself. All services that exchange messages use the same one.
+     * @param partitions Partitions of a topic that Tidings creates. At most so many instances share its messages.
+     */
+    record KafkaTopics(
+            @DefaultValue("tidings") String prefix,
+            @DefaultValue("6") int partitions) {
+        KafkaTopics {
+            if (partitions < 1)
+                throw new InvalidPropertyException(
+                        "tidings.broker.kafka.partitions", "is " + partitions, "Set it to 1 or more.");
+        }
     }
 
     /**

@@ -1,0 +1,48 @@
+package dev.tidings.spring;
+
+import dev.tidings.spi.Broker;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Kafka, if {@code tidings.broker.type} asks for it and the application defines no broker. This class must load without
+ * {@code tidings-kafka}.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty(name = "tidings.broker.type", havingValue = "kafka")
+class KafkaBrokerConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    Broker tidingsBroker(TidingsProperties properties, ApplicationContext context) {
+        requireAdapter(context);
+        var settings = properties.broker();
+        refuse("uri", StringUtils.hasText(settings.uri()), "spring.kafka.bootstrap-servers");
+        refuse("ssl-bundle", StringUtils.hasText(settings.sslBundle()), "spring.kafka.ssl.bundle");
+        refuse("existing-queues", !settings.existingQueues().isEmpty(), "tidings.broker.topology=verify");
+        refuse("existing-exchanges", !settings.existingExchanges().isEmpty(), "tidings.broker.topology=verify");
+        refuse("priority", settings.priority() != null, "no priorities");
+        return KafkaSettings.builder(properties, context).build();
+    }
+
+    /** Call this before {@link KafkaSettings}, which needs the adapter. */
+    static void requireAdapter(ApplicationContext context) {
+        if (!ClassUtils.isPresent("dev.tidings.kafka.KafkaBroker", context.getClassLoader()))
+            throw new InvalidPropertyException(
+                    "tidings.broker.type",
+                    "is kafka, but the adapter for Kafka is missing",
+                    "Add the dependency dev.tidings:tidings-kafka.");
+    }
+
+    private static void refuse(String key, boolean isSet, String counterpart) {
+        if (isSet)
+            throw new InvalidPropertyException(
+                    "tidings.broker." + key,
+                    "is a setting for RabbitMQ, but tidings.broker.type is kafka",
+                    "Remove it. Kafka has " + counterpart + ".");
+    }
+}
