@@ -1,5 +1,6 @@
 package dev.tidings.internal.monitoring;
 
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.monitoring.QueueSample.Age;
 import dev.tidings.spi.monitoring.QueueSample.Certainty;
@@ -47,6 +48,17 @@ final class HeadAge {
         if (told == null) return own;
         boolean holdsOlder = !held.isEmpty() && own.age() != null && own.age().compareTo(told) > 0;
         return holdsOlder ? own : new Age(told, Certainty.EXACT);
+    }
+
+    /**
+     * Returns the age in a queue without {@link Broker.Capability#QUEUE_ORDER}. Any partition may have the oldest message,
+     * so the held ones only give a lower bound.
+     */
+    Age ofPartitions(Instant now, List<HeldMessage> held, @Nullable QueueDepth depth, @Nullable Duration told) {
+        if (told != null) return at(now, held, depth, told);
+        if (depth != null && depth.waiting() == 0) return held.isEmpty() ? Age.NONE : ofHeld(now, held);
+        var atLeast = ofHeld(now, held).age();
+        return atLeast != null && atLeast.compareTo(FRESH) > 0 ? new Age(atLeast, Certainty.ESTIMATE) : Age.UNKNOWN;
     }
 
     private Age ofHeld(Instant now, List<HeldMessage> held) {

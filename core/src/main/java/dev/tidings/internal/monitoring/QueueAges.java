@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The age of the oldest message of each queue. A consumer that fetches holds the oldest messages itself, so only a
- * pause or an open circuit breaker causes a question to the broker. Used by one thread.
+ * The age of the oldest message of each queue. If the broker keeps the order of a queue, a consumer that fetches holds
+ * the oldest messages itself. Then only a pause or an open circuit breaker causes a question to the broker. Used by one
+ * thread.
  */
 public final class QueueAges {
 
@@ -33,20 +34,24 @@ public final class QueueAges {
     public Map<String, Duration> now() {
         var states = consumers.get();
         boolean isConnected = broker.status() instanceof BrokerStatus.Connected;
-        var shut = states.stream()
-                .filter(each -> isConnected && each.isShut())
+        boolean isInOrder = broker.capabilities().contains(Broker.Capability.QUEUE_ORDER);
+        var asked = states.stream()
+                .filter(each -> isConnected && (each.isShut() || !isInOrder))
                 .map(ConsumerState::queue)
                 .toList();
-        var depths = shut.isEmpty() ? Map.<String, QueueDepth>of() : broker.depths(shut);
+        var depths = asked.isEmpty() ? Map.<String, QueueDepth>of() : broker.depths(asked);
         boolean isAnyWaiting = depths.values().stream().anyMatch(each -> each.waiting() > 0);
-        var told = isAnyWaiting ? broker.ages(shut) : Map.<String, Duration>of();
+        var told = isAnyWaiting ? broker.ages(asked) : Map.<String, Duration>of();
         var now = environment.now();
         var ages = new HashMap<String, Duration>();
         for (var state : states) {
             var queue = state.queue();
-            var depth = isConnected && !state.isShut() ? EMPTY : depths.get(queue);
+            var depth = isConnected && isInOrder && !state.isShut() ? EMPTY : depths.get(queue);
             var head = heads.computeIfAbsent(queue, name -> new HeadAge());
-            var age = head.at(now, state.held(), depth, told.get(queue)).age();
+            var oldest = isInOrder
+                    ? head.at(now, state.held(), depth, told.get(queue))
+                    : head.ofPartitions(now, state.held(), depth, told.get(queue));
+            var age = oldest.age();
             if (age != null) ages.put(queue, age);
         }
         return ages;

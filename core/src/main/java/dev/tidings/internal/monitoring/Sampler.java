@@ -98,11 +98,13 @@ public final class Sampler {
         var ages =
                 filled.isEmpty() ? Map.<String, Duration>of() : sources.broker().ages(filled);
         var now = environment.now();
+        boolean isInOrder = sources.broker().capabilities().contains(Broker.Capability.QUEUE_ORDER);
         var stuck = sources.watch().stuck();
         return consumers.stream()
                 .<QueueSample>map(consumer -> {
                     var depth = depths.get(consumer.queue());
                     var head = heads.computeIfAbsent(consumer.queue(), queue -> new HeadAge());
+                    var told = ages.get(consumer.queue());
                     consumer.lastEmpty().sampled(now, depth);
                     return new QueueLook(
                             consumer.queue(),
@@ -110,7 +112,9 @@ public final class Sampler {
                             stuck.getOrDefault(consumer.queue(), 0),
                             consumer.circuitBreaker(),
                             depth == null ? null : depth.waiting(),
-                            head.at(now, consumer.held(), depth, ages.get(consumer.queue())),
+                            isInOrder
+                                    ? head.at(now, consumer.held(), depth, told)
+                                    : head.ofPartitions(now, consumer.held(), depth, told),
                             consumer.ageBudget());
                 })
                 .toList();

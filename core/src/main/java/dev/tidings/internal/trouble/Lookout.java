@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -67,17 +68,24 @@ public final class Lookout {
             }
         // The status of the connection tells of a broker that does not answer.
         if (ofQueues.await(deadline) instanceof Reading.Told(var troubles)) all.addAll(troubles);
-        for (var own : own()) {
-            // A message that this instance holds came before those that still wait in the queue.
-            if (TroubleKind.QUEUE_LATE.is(own))
-                all.removeIf(
-                        told -> TroubleKind.QUEUE_LATE.is(told) && told.name().equals(own.name()));
-            all.add(own);
-        }
+        for (var own : own())
+            if (TroubleKind.QUEUE_LATE.is(own)) keepOlder(all, own);
+            else all.add(own);
         return all.stream()
                 .filter(trouble -> !isExplained(trouble, all))
                 .map(Lookout::withoutCredentials)
                 .toList();
+    }
+
+    /** The oldest message of a queue may be with this instance, or in a partition that it has not fetched. */
+    private static void keepOlder(List<Trouble> all, Trouble own) {
+        var told = all.stream()
+                .filter(each -> TroubleKind.QUEUE_LATE.is(each) && each.name().equals(own.name()))
+                .toList();
+        all.removeAll(told);
+        all.add(Stream.concat(Stream.of(own), told.stream())
+                .max(Comparator.comparing(each -> Objects.requireNonNullElse(each.age(), Duration.ZERO)))
+                .orElse(own));
     }
 
     /** An instance leaves a queue on purpose during a pause, and while its circuit breaker is open. */
