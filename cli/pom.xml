@@ -42,6 +42,10 @@
       <artifactId>tidings-rabbitmq</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
     </dependency>
@@ -84,6 +88,12 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka-server</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -25,6 +25,11 @@
       <artifactId>tidings-rabbitmq</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
     </dependency>

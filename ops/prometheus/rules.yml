@@ -151,6 +151,34 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: an old snapshot lets the tables of the queues grow"
           action: "Run ./tidings doctor. It names the session, the replication slot or the prepared transaction."
+      - alert: TidingsReplicasFew
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="replicas-few"})
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: topic {{ $labels.messaging_destination_name }} has too few replicas"
+          action: "Run ./tidings doctor. Is a node of Kafka down, or does the topic have unsafe settings?"
+      - alert: TidingsPartitionsChanged
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="partitions-changed"})
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: topic {{ $labels.messaging_destination_name }} has partitions that Tidings does not use"
+          action: "Stop its publishers, wait until all records are read, and run ./tidings kafka accept-partitions {{ $labels.messaging_destination_name }}."
+      - alert: TidingsRetentionNear
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="retention-near"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: Kafka may soon delete unread records of {{ $labels.messaging_destination_name }}"
+          action: "Run ./tidings doctor. Raise the retention of the topic, then let the subscriber catch up."
+      - alert: TidingsRecordsLost
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="records-lost"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: unread records of {{ $labels.messaging_destination_name }} are lost"
+          action: "Run ./tidings doctor. Repair the subscriber's data, then run ./tidings kafka clear-lost {{ $labels.messaging_destination_name }}."
       - alert: TidingsHandlersStuck
         expr: max by (job, instance, messaging_destination_name) (tidings_trouble{code="handlers-stuck"})
         for: 1m

@@ -20,7 +20,7 @@
     @template.sample.nothing(sample = sample, title = "No queue is known yet", content = @`A queue appears here when a service that subscribes to it has started with a store.`)
   @else
     @if(!sample.hasBroker())
-      @template.ui.notice(tone = Tone.NEUTRAL, content = @`The console has no address of the broker, so depths and consumers are unknown. Set <code>TIDINGS_BROKER_URI</code>.`)
+      @template.ui.notice(tone = Tone.NEUTRAL, content = @`The console has no address of the broker, so depths and consumers are unknown. Set <code>TIDINGS_BROKER_URI</code>, or <code>TIDINGS_BROKER_KAFKA_SERVERS</code> for Kafka.`)
     @endif
     !{var map = model.map();}
     <section id="map" class="card map-card">

@@ -43,7 +43,7 @@
     <summary>Not checked</summary>
     <ul>
       @if(!sample.hasBroker())
-        <li><strong>The broker.</strong> The console has no address for it, so a queue without a consumer can go unnoticed. Set <code>TIDINGS_BROKER_URI</code>.</li>
+        <li><strong>The broker.</strong> The console has no address for it, so a queue without a consumer can go unnoticed. Set <code>TIDINGS_BROKER_URI</code>, or <code>TIDINGS_BROKER_KAFKA_SERVERS</code> for Kafka.</li>
       @endif
       @if(!unrecorded.isEmpty())
         <li><strong>Circuit breakers and stuck handlers of ${String.join(", ", unrecorded)}.</strong> No instance of this release has started there. <code>tidings doctor --health URL</code> asks an instance.</li>

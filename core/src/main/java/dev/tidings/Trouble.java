@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param code the kind, such as {@code sagas-stuck}. {@code docs/reference/troubles.md} lists all. Codes stay the same
  *     from release to release, and later releases add more
- * @param name the queue, saga, projection, message type or recurring message; empty if the kind has no names
+ * @param name the queue, topic, saga, projection, message type or recurring message; empty if the kind has no names
  * @param count how many messages, sagas, streams or handlers are affected, and 1 for a state. A store counts at most a
  *     thousand of a kind
  * @param age how long the oldest has waited; null if the kind is not about lateness

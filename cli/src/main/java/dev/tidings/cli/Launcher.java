@@ -42,6 +42,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "Environment:",
             "  TIDINGS_BROKER_URI     amqp://user:password@host:5672/vhost",
+            "                         For Kafka, set TIDINGS_BROKER_KAFKA_SERVERS instead: host:9092",
             "  TIDINGS_DATABASE_URL   jdbc:postgresql://host:5432/database,",
             "                         with TIDINGS_DATABASE_USER and TIDINGS_DATABASE_PASSWORD",
             "  TIDINGS_STACKTRACE     adds the stack trace to an internal error",
@@ -93,6 +94,7 @@ public final class Launcher {
                 .addSubcommand(SubscriptionsCommand.commandLine(environment))
                 .addSubcommand(EventsCommand.commandLine(environment))
                 .addSubcommand(ContractsCommand.commandLine(environment))
+                .addSubcommand(new KafkaCommand(environment))
                 .addSubcommand(new MoveQueuesCommand(environment))
                 .addSubcommand(new SchemaCommand());
         commandLine.addSubcommand(new CompletionCommand());

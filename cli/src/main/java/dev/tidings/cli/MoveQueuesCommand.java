@@ -48,6 +48,10 @@ final class MoveQueuesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var uri = environment.brokerUri();
+        if (uri == null && environment.kafkaServers() != null)
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "This does not work on Kafka. It moves queues only from PostgreSQL to RabbitMQ.");
         if (uri == null || environment.databaseUrl() == null)
             throw new ParameterException(
                     spec.commandLine(), "This needs both servers: set TIDINGS_DATABASE_URL and TIDINGS_BROKER_URI.");

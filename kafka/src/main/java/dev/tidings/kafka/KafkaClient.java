@@ -2,6 +2,8 @@ package dev.tidings.kafka;
 
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
+import dev.tidings.Trouble;
+import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
@@ -16,13 +18,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The broker that {@link KafkaBroker} describes. Its supervisor and the reader of each queue have a thread. */
-final class KafkaClient implements Broker {
+final class KafkaClient implements Broker, KafkaOperations.Source {
+    private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
     private static final Set<Capability> CAPABILITIES = Set.of(Capability.KEYS);
     private static final Duration READERS_END_WITHIN = Duration.ofSeconds(7);
 
@@ -36,6 +43,8 @@ final class KafkaClient implements Broker {
     private final Supervisor supervisor;
     private final Publishing publishing;
     private final Lags lags;
+    private final Set<String> declaredQueues = ConcurrentHashMap.newKeySet();
+    private final Set<String> declaredTopics = ConcurrentHashMap.newKeySet();
     private final List<QueueReader> readers = new CopyOnWriteArrayList<>();
     private final Map<String, QueueReader> groups = new HashMap<>(); // guarded by this
     private Phase phase = Phase.NEW; // guarded by this
@@ -68,6 +77,8 @@ final class KafkaClient implements Broker {
 
     @Override
     public CompletionStage<Void> declare(Topology topology) {
+        declaredQueues.addAll(topology.queues());
+        declaredTopics.addAll(topology.exchanges());
         return supervisor.declare(topology);
     }
 
@@ -119,6 +130,27 @@ final class KafkaClient implements Broker {
     @Override
     public Map<String, Duration> ages(Collection<String> queues) {
         return cluster.state().isConnected() ? lags.ages(queues) : Map.of();
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        if (!cluster.state().isConnected()) return List.of();
+        try {
+            return new Survey(cluster, lags, declaredQueues, declaredTopics).troubles();
+        } catch (KafkaException e) {
+            log.debug("cannot look for troubles: {}", Calls.reasonOf(e));
+            return List.of();
+        }
+    }
+
+    @Override
+    public String servers() {
+        return cluster.settings().servers();
+    }
+
+    @Override
+    public KafkaOperations operations() {
+        return new ClusterOperations(new Cluster(cluster.settings(), cluster.layout()), declaredTopics);
     }
 
     @Override

@@ -9,173 +9,176 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How far the group of a queue is behind its topics. It also counts records of types that the queue skips. Thread-safe. */
+/** How far the groups of queues are behind their topics. It asks for all queues together. Thread-safe. */
 final class Lags {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
-
-    /** A server returns at least one batch, whatever its size. */
-    private static final Map<String, Object> READER = Map.of(
-            "max.partition.fetch.bytes",
-            16_384,
-            "fetch.max.wait.ms",
-            0,
-            "isolation.level",
-            "read_uncommitted",
-            "auto.offset.reset",
-            "earliest",
-            "interceptor.classes",
-            List.of());
+    private static final Duration SAME_SAMPLE = Duration.ofSeconds(1);
 
     private final Cluster cluster;
-    private final OnDemand<KafkaConsumer<byte[], byte[]>> reader;
-    private final ReentrantLock reading = new ReentrantLock();
+    private final Heads heads;
+    private final Map<String, Counted> counted = new ConcurrentHashMap<>();
 
-    /** @param offset where the group goes on; below the beginning if unread records are gone */
-    record Lag(TopicPartition partition, long beginning, long offset, long end) {
-        long first() {
-            return Math.max(beginning, offset);
+    record Group(int members, List<Lag> lags) {
+        long records() {
+            return lags.stream().mapToLong(Lag::records).sum();
         }
 
-        long records() {
-            return Math.max(0, end - first());
+        long recordsIn(String topic) {
+            return lags.stream()
+                    .filter(lag -> lag.topic().name().equals(topic))
+                    .mapToLong(Lag::records)
+                    .sum();
+        }
+
+        QueueDepth depth() {
+            return new QueueDepth(records(), members);
+        }
+    }
+
+    /** Each existing queue is in one of the two maps. */
+    record Reading(Map<String, Group> groups, Map<String, KafkaException> failures) {}
+
+    private record Counted(Group group, long at) {
+        boolean isBehindNow() {
+            return group.records() > 0 && System.nanoTime() - at < SAME_SAMPLE.toNanos();
         }
     }
 
     Lags(Cluster cluster) {
         this.cluster = cluster;
-        this.reader = new OnDemand<>(
-                () -> cluster.settings().newReader("ages", READER), client -> Calls.close(client, Duration.ZERO));
+        this.heads = new Heads(cluster.settings());
     }
 
     Map<String, QueueDepth> depths(Collection<String> queues) {
         var depths = new HashMap<String, QueueDepth>();
-        forEach(
-                queues,
-                queue -> depths.put(
-                        queue,
-                        new QueueDepth(
-                                of(queue).stream().mapToLong(Lag::records).sum(), membersOf(queue))));
+        read(queues).groups().forEach((queue, group) -> {
+            depths.put(queue, group.depth());
+            counted.put(queue, new Counted(group, System.nanoTime()));
+        });
         return depths;
     }
 
+    /** Uses the offsets of a depth that was just read. Otherwise a busy queue would often have a depth without an age. */
     Map<String, Duration> ages(Collection<String> queues) {
+        var groups = new HashMap<String, Group>();
+        for (var queue : queues) {
+            var last = counted.remove(queue);
+            if (last != null && last.isBehindNow()) groups.put(queue, last.group());
+        }
+        groups.putAll(
+                read(queues.stream().filter(queue -> !groups.containsKey(queue)).toList())
+                        .groups());
+        var found = headsOf(groups.values());
         var ages = new HashMap<String, Duration>();
-        forEach(
-                queues,
-                queue -> agesOf(of(queue)).values().stream()
-                        .max(Duration::compareTo)
-                        .ifPresent(age -> ages.put(queue, age)));
+        groups.forEach((queue, group) -> {
+            var age = found.oldest(group.lags());
+            if (age != null) ages.put(queue, age);
+        });
         return ages;
     }
 
-    private void forEach(Collection<String> queues, Consumer<String> look) {
+    Heads.Found headsOf(Collection<Group> groups) {
+        return heads.of(groups.stream().flatMap(group -> group.lags().stream()).toList());
+    }
+
+    Reading read(Collection<String> queues) {
+        var existing = queues.stream().filter(cluster.registry()::hasQueue).toList();
+        var reading = new Reading(new TreeMap<>(), new TreeMap<>());
+        try {
+            var sources = new HashMap<String, Set<Topic>>();
+            forEach(existing, reading, queue -> sources.put(queue, cluster.sourcesOf(queue)));
+            if (!sources.isEmpty()) readGroups(sources, reading);
+        } catch (KafkaException e) {
+            for (var queue : existing)
+                if (!reading.groups().containsKey(queue)) reading.failures().putIfAbsent(queue, e);
+        }
+        reading.failures()
+                .forEach((queue, e) -> log.debug("cannot read the lag, queue={}: {}", queue, Calls.reasonOf(e)));
+        return reading;
+    }
+
+    /** A refusal concerns one queue. An outage ends the reading. */
+    private static void forEach(Collection<String> queues, Reading reading, Consumer<String> step) {
         for (var queue : queues) {
             try {
-                if (cluster.registry().hasQueue(queue)) look.accept(queue);
+                step.accept(queue);
             } catch (KafkaException e) {
-                log.debug("cannot read the lag, queue={}: {}", queue, Calls.reasonOf(e));
-                if (Calls.isOutage(e)) return;
+                if (Calls.isOutage(e)) throw e;
+                reading.failures().put(queue, e);
             }
         }
     }
 
-    List<Lag> of(String queue) {
-        var topics = cluster.sourcesOf(queue);
-        var ends = cluster.topics().ends(Topic.partitionsOf(topics));
+    /** Reads the commits last, so that a record that is read and then deleted never looks lost. */
+    private void readGroups(Map<String, Set<Topic>> sources, Reading reading) {
+        var consumed = sources.keySet().stream()
+                .filter(queue -> !Layout.isDeadLetters(queue))
+                .toList();
+        var described = cluster.admin().describeConsumerGroups(consumed).describedGroups();
+        var ends = cluster.topics()
+                .ends(Topic.partitionsOf(sources.values().stream()
+                        .flatMap(Set::stream)
+                        .distinct()
+                        .toList()));
         var beginnings = cluster.topics().beginnings(ends.keySet());
-        var committed = committed(queue);
-        var lags = new ArrayList<Lag>();
-        for (var topic : topics)
-            for (var id : topic.partitions()) {
-                var checkpoint = Checkpoint.of(committed.get(id), topic);
-                long offset = checkpoint == null
-                        ? cluster.registry().fallback(queue, topic, id.partition())
-                        : checkpoint.offset();
-                lags.add(new Lag(id, requireNonNull(beginnings.get(id)), offset, requireNonNull(ends.get(id))));
-            }
-        return lags;
+        var commits = cluster.admin()
+                .listConsumerGroupOffsets(sources.keySet().stream()
+                        .collect(Collectors.toMap(queue -> queue, queue -> new ListConsumerGroupOffsetsSpec())));
+        forEach(sources.keySet(), reading, queue -> {
+            var committed = committed(queue, commits.partitionsToOffsetAndMetadata(queue));
+            var lags = new ArrayList<Lag>();
+            for (var topic : requireNonNull(sources.get(queue)))
+                for (var id : topic.partitions()) {
+                    var checkpoint = Checkpoint.of(committed.get(id), topic);
+                    long offset = checkpoint == null
+                            ? cluster.registry().fallback(queue, topic, id.partition())
+                            : checkpoint.offset();
+                    lags.add(new Lag(
+                            topic, id, requireNonNull(beginnings.get(id)), offset, requireNonNull(ends.get(id))));
+                }
+            reading.groups().put(queue, new Group(members(described.get(queue)), lags));
+        });
     }
 
     /** A service needs no right on the group of its dead letters. */
-    private Map<TopicPartition, OffsetAndMetadata> committed(String queue) {
+    private static Map<TopicPartition, OffsetAndMetadata> committed(
+            String queue, Future<Map<TopicPartition, OffsetAndMetadata>> call) {
         try {
-            return cluster.committed(queue);
+            return Calls.answer(call);
+        } catch (GroupIdNotFoundException e) {
+            return Map.of();
         } catch (AuthorizationException e) {
             if (Layout.isDeadLetters(queue)) return Map.of();
             throw e;
         }
     }
 
-    private int membersOf(String queue) {
-        if (Layout.isDeadLetters(queue)) return 0;
+    private static int members(@Nullable Future<ConsumerGroupDescription> call) {
         try {
-            return requireNonNull(Calls.answer(cluster.admin()
-                                    .describeConsumerGroups(List.of(queue))
-                                    .all())
-                            .get(queue))
-                    .members()
-                    .size();
+            return call == null ? 0 : Calls.answer(call).members().size();
         } catch (GroupIdNotFoundException e) {
             return 0;
         }
     }
 
-    /** Returns the age of the first unsettled record of each partition that has one. */
-    Map<TopicPartition, Duration> agesOf(List<Lag> lags) {
-        var behind = new HashMap<TopicPartition, Lag>();
-        for (var lag : lags) if (lag.records() > 0) behind.put(lag.partition(), lag);
-        if (behind.isEmpty()) return Map.of();
-        reading.lock();
-        try {
-            return readFirst(reader.get(), behind);
-        } finally {
-            reading.unlock();
-        }
-    }
-
-    private static Map<TopicPartition, Duration> readFirst(
-            KafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Lag> behind) {
-        var ages = new HashMap<TopicPartition, Duration>();
-        long deadline = System.nanoTime() + ClientSettings.PATIENCE.toNanos();
-        consumer.assign(behind.keySet());
-        consumer.resume(behind.keySet());
-        behind.forEach((id, lag) -> consumer.seek(id, lag.first()));
-        while (!behind.isEmpty()) {
-            if (System.nanoTime() - deadline > 0)
-                throw new TimeoutException("cannot read " + behind.keySet() + " in time");
-            var records = consumer.poll(Duration.ofMillis(50));
-            for (var id : records.partitions()) {
-                long written = records.records(id).getFirst().timestamp();
-                if (written >= 0) ages.put(id, Duration.ofMillis(Math.max(0, System.currentTimeMillis() - written)));
-                behind.remove(id);
-            }
-            consumer.pause(records.partitions());
-            behind.values().removeIf(lag -> consumer.position(lag.partition(), ClientSettings.PATIENCE) >= lag.end());
-        }
-        return ages;
-    }
-
-    /** Does not wait for a look that is under way. */
     void close() {
-        Thread.ofVirtual().name("tidings-kafka-close").start(() -> {
-            reading.lock();
-            try {
-                reader.close();
-            } finally {
-                reading.unlock();
-            }
-        });
+        heads.close();
     }
 }

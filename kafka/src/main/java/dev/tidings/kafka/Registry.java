@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,9 @@ final class Registry {
 
     private final RegistryLog log;
 
+    /** @param offset of the first lost record; -1 if the topic was deleted and created again */
+    record Gap(TopicPartition partition, long offset) {}
+
     Registry(RegistryLog log) {
         this.log = log;
     }
@@ -53,6 +59,31 @@ final class Registry {
                         topic -> key("topic", topic.name(), topic.id()), topic -> Integer.toString(topic.size()))));
     }
 
+    void acceptPartitions(Topic topic) {
+        log.put(Map.of(key("topic", topic.name(), topic.id()), Integer.toString(topic.size())));
+    }
+
+    Set<String> topics() {
+        return log.below("topic").keySet().stream()
+                .map(key -> words(key).getFirst())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the ids of deleted topics of the same name. */
+    List<String> formerIds(Topic topic) {
+        return log.below(key("topic", topic.name())).keySet().stream()
+                .filter(id -> !id.equals(topic.id()))
+                .toList();
+    }
+
+    void removeFormerIds(Topic topic) {
+        remove(formerIds(topic).stream().map(id -> key("topic", topic.name(), id)));
+    }
+
+    Set<String> queues() {
+        return log.below("queue").keySet();
+    }
+
     boolean hasQueue(String queue) {
         return log.get(key("queue", queue)) != null;
     }
@@ -65,6 +96,44 @@ final class Registry {
         putAbsent(bindings.stream()
                 .collect(Collectors.toMap(
                         each -> key("binding", each.exchange(), each.queue(), each.pattern()), each -> "")));
+    }
+
+    /** Returns the patterns of a queue by topic. */
+    Map<String, Set<String>> bindingsOf(String queue) {
+        var patterns = new TreeMap<String, Set<String>>();
+        for (var binding : log.below("binding").keySet()) {
+            var words = binding.split(" ", 3);
+            if (words.length == 3 && words[1].equals(queue))
+                patterns.computeIfAbsent(words[0], topic -> new TreeSet<>()).add(words[2]);
+        }
+        return patterns;
+    }
+
+    void removeBinding(Topology.Binding binding) {
+        remove(Stream.of(key("binding", binding.exchange(), binding.queue(), binding.pattern())));
+    }
+
+    /** Also removes the copies of the offsets. */
+    void removeStart(String queue, String topic) {
+        remove(Stream.concat(Stream.of(key("start", queue, topic)), keysBelow("offset", queue, topic)));
+    }
+
+    /** Removes the queue's own entry last, so that a second call can finish after a failure. */
+    void removeQueue(String queue, String ownTopic) {
+        for (var topic : topicsOf(queue)) removeStart(queue, topic);
+        remove(bindingsOf(queue).keySet().stream().flatMap(topic -> keysBelow("binding", topic, queue)));
+        remove(Stream.concat(keysBelow("lost", queue), keysBelow("topic", ownTopic)));
+        remove(Stream.of(key("queue", queue)));
+    }
+
+    private Stream<String> keysBelow(Object... words) {
+        var first = key(words);
+        return log.below(first).keySet().stream().map(rest -> key(first, rest));
+    }
+
+    private void remove(Stream<String> keys) {
+        keys.map(key -> log.send(key, null)).toList().forEach(Calls::answer);
+        log.refresh();
     }
 
     private void putAbsent(Map<String, String> entries) {
@@ -141,9 +210,31 @@ final class Registry {
         var unused = log.send(key, value);
     }
 
+    /** Sets the copy of an offset, and waits until it is stored. */
+    void moveCopy(String queue, Topic topic, int partition, long offset) {
+        log.put(Map.of(key("offset", queue, topic.name(), partition), key(topic.id(), offset)));
+    }
+
     /** @param count 0 if it is unknown */
     void lost(String queue, TopicPartition partition, long offset, long count) {
         log.put(Map.of(key("lost", queue, partition.topic(), partition.partition(), offset), Long.toString(count)));
+    }
+
+    /** Returns the number of lost records in each gap; 0 if it is unknown. */
+    Map<Gap, Long> lossesOf(String queue) {
+        var losses = new HashMap<Gap, Long>();
+        log.below(key("lost", queue)).forEach((key, count) -> {
+            var words = words(key);
+            var partition = new TopicPartition(words.get(0), Integer.parseInt(words.get(1)));
+            losses.put(new Gap(partition, Long.parseLong(words.get(2))), Long.parseLong(count));
+        });
+        return losses;
+    }
+
+    void removeLosses(String queue, Set<Gap> gaps) {
+        remove(gaps.stream()
+                .map(gap -> key(
+                        "lost", queue, gap.partition().topic(), gap.partition().partition(), gap.offset())));
     }
 
     /** Returns the topic for the messages to a temporary queue; null if the queue has ended. */

@@ -2,13 +2,16 @@ package dev.tidings.spring;
 
 import dev.tidings.console.Console;
 import dev.tidings.operations.access.BrokerAccess;
+import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.services.Services;
+import dev.tidings.spi.Broker;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
 
 /** Runs the console with the application, so that bulk jobs continue before anybody opens a page. */
 final class ConsoleLifecycle implements SmartLifecycle {
@@ -34,7 +37,7 @@ final class ConsoleLifecycle implements SmartLifecycle {
                 broker.apply(Services.builder().database(name, pool, schema)).build());
     }
 
-    /** Adds no broker if the application has its own, because the properties may then name another one. */
+    /** Ignores the properties if the application has its own broker, because they may then name another one. */
     private static UnaryOperator<Services.Builder> brokerOf(
             TidingsProperties properties, ConfigurableApplicationContext context) {
         var beans = context.getBeanFactory();
@@ -45,10 +48,20 @@ final class ConsoleLifecycle implements SmartLifecycle {
             return builder -> builder.queues(
                     context.getBean(QueueDatabase.class).pool(),
                     properties.broker().postgres().schema());
-        if (!RabbitBrokerConfiguration.class.getName().equals(factory)) return Services.Builder::withoutBroker;
+        if (!RabbitBrokerConfiguration.class.getName().equals(factory))
+            return builder -> withKafkaIfUsed(builder, context);
         var login = BrokerLogin.of(properties.broker(), context);
         var access = BrokerAccess.of(login.address(), login.credentials(), login.sslContexts());
         return builder -> builder.broker(access);
+    }
+
+    /** A broker on Kafka gives its own settings. */
+    private static Services.Builder withKafkaIfUsed(Services.Builder builder, ConfigurableApplicationContext context) {
+        if (!ClassUtils.isPresent("dev.tidings.kafka.KafkaBroker", context.getClassLoader()))
+            return builder.withoutBroker();
+        var broker = context.getBeanProvider(Broker.class).getIfUnique();
+        var access = broker == null ? null : KafkaAccess.of(broker);
+        return access == null ? builder.withoutBroker() : builder.kafka(access);
     }
 
     /** Returns null before the start and after the stop. */

@@ -94,8 +94,14 @@ final class TidingsHealth {
                 conditions.get().stream().map(TidingsHealth::text).toList();
             case DATABASE_SILENT -> "cannot be looked at: " + found.getFirst().reason();
             case HANDLERS_STUCK -> byName(found, same -> (int) sum(same));
-            case TICK_FAILS, QUEUE_PAUSED, QUEUE_UNCONSUMED, SNAPSHOT_OLD ->
-                byName(found, same -> same.getFirst().reason());
+            case TICK_FAILS,
+                    QUEUE_PAUSED,
+                    QUEUE_UNCONSUMED,
+                    SNAPSHOT_OLD,
+                    REPLICAS_FEW,
+                    PARTITIONS_CHANGED,
+                    RETENTION_NEAR,
+                    RECORDS_LOST -> byName(found, same -> same.getFirst().reason());
             case QUEUE_LATE, OVER_AGE_BUDGET, TICK_OVERDUE, PROJECTION_STOPPED ->
                 byName(found, same -> seconds(requireNonNullElse(same.getFirst().age(), Duration.ZERO)));
             case DEAD_LETTERS -> byName(found, same -> number(sum(same)));

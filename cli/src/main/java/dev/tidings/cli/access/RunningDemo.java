@@ -94,7 +94,7 @@ public final class RunningDemo {
     private String servers() {
         var names = new ArrayList<String>();
         if (variables.containsKey(EnvironmentVariables.DATABASE_URL)) names.add("database");
-        if (variables.containsKey(EnvironmentVariables.BROKER_URI)) names.add("broker");
+        if (!new EnvironmentVariables(variables).brokers().isEmpty()) names.add("broker");
         return String.join(" and the ", names);
     }
 }

@@ -5,6 +5,7 @@ import dev.tidings.cli.access.Exit;
 import dev.tidings.console.standalone.StandaloneConsole;
 import dev.tidings.console.web.Role;
 import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.services.Services;
 import java.io.IOException;
@@ -43,6 +44,9 @@ import picocli.CommandLine.Spec;
             "",
             "Queues in PostgreSQL need no TIDINGS_BROKER_URI. If they have a separate database, set",
             "TIDINGS_BROKER_POSTGRES_URL, with ..._USERNAME and ..._PASSWORD.",
+            "",
+            "For Kafka, set TIDINGS_BROKER_KAFKA_SERVERS to host:9092 instead. ..._CONFIG names a file of",
+            "client properties for TLS and SASL, and ..._PREFIX the services' prefix of topics.",
             "",
             "More: docs/operations/console.md"
         })
@@ -164,9 +168,11 @@ public final class ConsoleCommand implements Callable<Integer> {
         var services = Services.builder();
         for (var url : urls) addDatabase(services, url);
         var broker = variable(EnvironmentVariables.BROKER_URI);
-        var shared = new EnvironmentVariables(environment).ofQueues();
-        if (broker != null && shared != null)
-            throw wrong("Set only one of TIDINGS_BROKER_URI and TIDINGS_BROKER_POSTGRES_URL.");
+        var variables = new EnvironmentVariables(environment);
+        var shared = variables.ofQueues();
+        if (variables.brokers().size() > 1)
+            throw wrong("Set only one of " + String.join(" and ", variables.brokers()) + ".");
+        if (variables.kafkaServers() != null) services.kafka(KafkaAccess.of(variables));
         if (broker != null) services.broker(broker);
         if (shared != null) services.queues(shared);
         return services.build();

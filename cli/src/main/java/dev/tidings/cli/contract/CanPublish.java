@@ -87,6 +87,8 @@ final class CanPublish implements Callable<Integer> {
     /** @return null without {@code --management} */
     private @Nullable Set<String> boundTo(Contract contract) throws UnreachableException {
         if (management == null) return null;
+        if (environment.kafkaServers() != null)
+            throw store.wrong("--management does not work on Kafka. Leave it out. The doctor shows all bindings.");
         var address = HttpEndpoint.parse(management);
         if (address == null) throw store.wrong("--management must be http(s)://host:port, without credentials.");
         var broker = environment.brokerUri();

@@ -40,15 +40,16 @@ final class DescribeContracts implements Callable<Integer> {
     @Option(
             names = "--transport",
             paramLabel = "NAME",
-            description = "rabbitmq or postgres. Only rabbitmq adds AMQP bindings. Default: ${DEFAULT-VALUE}.")
+            description = "rabbitmq, kafka or postgres. The first two add their bindings. Default: ${DEFAULT-VALUE}.")
     private String transport = "rabbitmq";
 
     @Override
     public Integer call() throws IOException {
         var system = switch (transport) {
-            case "rabbitmq" -> transport;
+            case "rabbitmq", "kafka" -> transport;
             case "postgres" -> "postgresql";
-            default -> throw new ParameterException(spec.commandLine(), "--transport must be rabbitmq or postgres.");
+            default ->
+                throw new ParameterException(spec.commandLine(), "--transport must be rabbitmq, kafka or postgres.");
         };
         var contracts = ContractFolder.at(folder).latest();
         if (contracts.isEmpty())

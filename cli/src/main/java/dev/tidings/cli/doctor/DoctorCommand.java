@@ -44,6 +44,9 @@ import picocli.CommandLine.Spec;
             "Queues in PostgreSQL need no TIDINGS_BROKER_URI. If they have a separate database, set",
             "TIDINGS_BROKER_POSTGRES_URL, with ..._USERNAME and ..._PASSWORD.",
             "",
+            "For Kafka, set TIDINGS_BROKER_KAFKA_SERVERS to host:9092 instead. ..._CONFIG names a file of",
+            "client properties for TLS and SASL, and ..._PREFIX the services' prefix of topics.",
+            "",
             "Each finding is explained in docs/reference/troubles.md."
         })
 public final class DoctorCommand implements Callable<Integer> {
@@ -111,7 +114,8 @@ public final class DoctorCommand implements Callable<Integer> {
         requireSense();
         var diagnosis = diagnose();
         if (!queues.isEmpty() && diagnosis.isComplete() && diagnosis.broker() instanceof Part.NotLookedAt)
-            throw wrong("--queue needs a broker. Set TIDINGS_BROKER_URI, or name a database with queues.");
+            throw wrong("--queue needs a broker. Set TIDINGS_BROKER_URI, or name a database with queues."
+                    + " For Kafka, set TIDINGS_BROKER_KAFKA_SERVERS.");
         var out = spec.commandLine().getOut();
         out.println(json ? new JsonReport(diagnosis).text() : new TableReport(diagnosis, Ansi.AUTO.enabled()).text());
         out.flush();
@@ -140,13 +144,13 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private void requireSense() {
-        if (environment.brokerUri() == null
-                && environment.ofQueues() == null
-                && environment.databaseUrl() == null
-                && services.isEmpty())
-            throw wrong("There is nothing to check: set TIDINGS_BROKER_URI, TIDINGS_DATABASE_URL or both.");
-        if (environment.brokerUri() != null && environment.ofQueues() != null)
-            throw wrong("Set only one of TIDINGS_BROKER_URI and TIDINGS_BROKER_POSTGRES_URL.");
+        if (environment.brokers().isEmpty() && environment.databaseUrl() == null && services.isEmpty())
+            throw wrong("There is nothing to check: set TIDINGS_BROKER_URI, TIDINGS_DATABASE_URL or both."
+                    + " For Kafka, set TIDINGS_BROKER_KAFKA_SERVERS.");
+        if (environment.brokers().size() > 1)
+            throw wrong("Set only one of " + String.join(" and ", environment.brokers()) + ".");
+        if (environment.kafkaServers() != null && (management != null || !existingQueues.isEmpty()))
+            throw wrong("--management and --existing-queue do not work on Kafka. Leave them out.");
         if (environment.brokerUri() == null && management != null)
             throw wrong("--management needs the broker's user. Set TIDINGS_BROKER_URI.");
         if (environment.databaseUrl() == null && !schemas.isEmpty())

@@ -71,6 +71,16 @@ public enum TroubleKind {
             BROKER,
             "An old snapshot lets the queues' tables grow",
             faces("oldSnapshot", "SnapshotOld", Page.FLOW)),
+    REPLICAS_FEW(WARNING, BROKER, "A topic has too few replicas", faces("fewReplicas", "ReplicasFew", Page.FLOW)),
+    PARTITIONS_CHANGED(
+            WARNING, BROKER, "A topic has new partitions", faces("changedPartitions", "PartitionsChanged", Page.FLOW)),
+    RETENTION_NEAR(
+            ERROR,
+            BROKER,
+            "Unread records are near the retention",
+            faces("nearRetention", "RetentionNear", Page.QUEUE)),
+    RECORDS_LOST(ERROR, BROKER, "Unread records are lost", faces("lostRecords", "RecordsLost", Page.QUEUE)),
+
     QUEUE_LATE(WARNING, INSTANCE, "Messages wait in a queue", faces("slowQueues", "MessagesLate", Page.QUEUE)),
     OVER_AGE_BUDGET(
             ERROR, INSTANCE, "Messages are over their age budget", faces("lateMessages", "OverAgeBudget", Page.QUEUE)),

@@ -1,8 +1,10 @@
 package dev.tidings.operations.access;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The environment variables with addresses and credentials. An empty variable counts as not set. */
@@ -13,6 +15,12 @@ public record EnvironmentVariables(Map<String, String> variables) {
 
     /** A separate database with the queues. Spring Boot reads the same three variables. */
     public static final String QUEUES_URL = "TIDINGS_BROKER_POSTGRES_URL";
+
+    public static final String KAFKA_SERVERS = "TIDINGS_BROKER_KAFKA_SERVERS";
+    public static final String KAFKA_PREFIX = "TIDINGS_BROKER_KAFKA_PREFIX";
+
+    /** The path of a file with the properties of a Kafka client. */
+    public static final String KAFKA_CONFIG = "TIDINGS_BROKER_KAFKA_CONFIG";
 
     private static final Map<String, String> OF_QUEUES = Map.of(
             DATABASE_URL,
@@ -31,6 +39,27 @@ public record EnvironmentVariables(Map<String, String> variables) {
 
     public @Nullable String brokerUri() {
         return get(BROKER_URI);
+    }
+
+    public @Nullable String kafkaServers() {
+        return get(KAFKA_SERVERS);
+    }
+
+    @Nullable
+    String kafkaPrefix() {
+        return get(KAFKA_PREFIX);
+    }
+
+    @Nullable
+    String kafkaConfig() {
+        return get(KAFKA_CONFIG);
+    }
+
+    /** Returns the names of the variables that name a broker. More than one is a mistake. */
+    public List<String> brokers() {
+        return Stream.of(BROKER_URI, QUEUES_URL, KAFKA_SERVERS)
+                .filter(name -> get(name) != null)
+                .toList();
     }
 
     public @Nullable String databaseUrl() {
@@ -69,9 +98,9 @@ public record EnvironmentVariables(Map<String, String> variables) {
     public boolean namesAServer() {
         // The console reads further databases from names with a number.
         return variables.keySet().stream()
-                .anyMatch(name ->
-                        name.matches("TIDINGS_(BROKER_URI|BROKER_POSTGRES_URL|DATABASE_(URL|USER|PASSWORD)(_\\d+)?)")
-                                && get(name) != null);
+                .anyMatch(name -> name.matches(
+                                "TIDINGS_(BROKER_(URI|POSTGRES_URL|KAFKA_\\w+)|DATABASE_(URL|USER|PASSWORD)(_\\d+)?)")
+                        && get(name) != null);
     }
 
     /**

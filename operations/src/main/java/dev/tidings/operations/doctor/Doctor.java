@@ -6,6 +6,7 @@ import dev.tidings.operations.access.BrokerAccess;
 import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.HttpEndpoint;
+import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.access.ManagementPlugin;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.doctor.PostgresInspection.Place;
@@ -93,7 +94,7 @@ public final class Doctor {
     }
 
     private List<Place> queuesIn(String address, DataSource source) {
-        if (environment.brokerUri() != null) return List.of();
+        if (environment.brokerUri() != null || environment.kafkaServers() != null) return List.of();
         var schemas = examination.ask("queues", () -> QueueSchema.namesIn(source), List.<String>of());
         return schemas.isEmpty()
                 ? List.of()
@@ -129,6 +130,9 @@ public final class Doctor {
         var shared = environment.ofQueues();
         try {
             if (uri != null) return rabbit(BrokerAccess.of(uri));
+            if (environment.kafkaServers() != null)
+                return inspect(KafkaInspection.of(
+                        KafkaAccess.of(environment), request.schemas().isEmpty()));
             if (shared != null) return sharedDatabase(shared);
             return inspect(new PostgresInspection(() -> found, request.schemas()));
         } catch (UnreachableException e) {

@@ -54,6 +54,8 @@ final class HeldRows implements Check {
             return "Let the services' user write to that exchange (rabbitmqctl set_permissions).";
         if (reason.contains("PRECONDITION_FAILED"))
             return "See the broker's limits, such as max_message_size, and make the message smaller.";
+        if (reason.matches("(?s).*\\btopic \\S+: .*"))
+            return "Check that the topic exists, that the services' user may write to it, and its max.message.bytes.";
         if (reason.contains("no queue"))
             return "Start the service that subscribes: it declares the queue and the binding.";
         return "See the broker's policies and limits, and its log.";

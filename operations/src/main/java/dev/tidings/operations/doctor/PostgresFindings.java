@@ -54,15 +54,6 @@ final class PostgresFindings {
                 .saying("It has " + Sentences.count(queue.depth().ready(), "dead letter") + "."));
     }
 
-    static Finding missing(WatchedQueue queue) {
-        var about = "queue " + queue.name();
-        var start = "Start the service that subscribes: it declares its queues. ";
-        return queue.isGiven()
-                ? Finding.error("queue-missing", about, "does not exist", start + "Or correct the name.")
-                : Finding.warning(
-                        "queue-missing", about, "does not exist, but the inbox knows it", start + queue.howToRetire());
-    }
-
     static Finding of(QueueSchema.Snapshot snapshot, String schema) {
         var holder = snapshot.holder();
         return Finding.of(

@@ -72,7 +72,7 @@ public final class PostgresInspection implements BrokerInspection {
         }
         for (var queue : queues)
             if (report.depths().putIfAbsent(queue.name(), Depth.MISSING) == null)
-                report.findings().add(PostgresFindings.missing(queue).in(queue.service()));
+                report.findings().add(queue.missing().in(queue.service()));
         return new Report(Map.copyOf(report.depths()), List.copyOf(report.findings()));
     }
 

@@ -66,7 +66,14 @@ final class SchemaChecks {
                     BROKER_BLOCKED,
                     BROKER_DISCONNECTED -> List.of(instances);
             // BrokerInspection asks the broker, and ServiceHealth asks the service.
-            case QUEUE_UNCONSUMED, BROKER_DEAD_LETTERS, SNAPSHOT_OLD, DATABASE_SILENT -> List.of();
+            case QUEUE_UNCONSUMED,
+                    BROKER_DEAD_LETTERS,
+                    SNAPSHOT_OLD,
+                    REPLICAS_FEW,
+                    PARTITIONS_CHANGED,
+                    RETENTION_NEAR,
+                    RECORDS_LOST,
+                    DATABASE_SILENT -> List.of();
         };
     }
 }

@@ -22,6 +22,15 @@ public record WatchedQueue(String name, boolean isGiven, String service, boolean
         return name + ".dlq";
     }
 
+    Finding missing() {
+        var about = "queue " + name;
+        var start = "Start the service that subscribes: it declares its queues. ";
+        return isGiven
+                ? Finding.error("queue-missing", about, "does not exist", start + "Or correct the name.")
+                : Finding.warning(
+                        "queue-missing", about, "does not exist, but the inbox knows it", start + howToRetire());
+    }
+
     String howToRetire() {
         return "If no service uses the queue any more, delete its row from the table inbox_consumer,"
                 + " because the inbox keeps entries for it. Then run: " + Tool.COMMAND + " contracts retire " + name;

@@ -6,8 +6,10 @@ import dev.tidings.operations.access.BrokerAccess;
 import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.doctor.BrokerInspection;
+import dev.tidings.operations.doctor.KafkaInspection;
 import dev.tidings.operations.doctor.PostgresInspection;
 import dev.tidings.operations.doctor.PostgresInspection.Place;
 import dev.tidings.operations.doctor.RabbitInspection;
@@ -37,6 +39,7 @@ public final class Services implements AutoCloseable {
 
     private final List<Database> databases;
     private final @Nullable BrokerAccess broker;
+    private final @Nullable KafkaAccess kafka;
     private final @Nullable Place queues;
     private final boolean findsQueues;
     private final Duration patience;
@@ -44,8 +47,9 @@ public final class Services implements AutoCloseable {
     private Services(Builder builder) {
         this.databases = List.copyOf(builder.databases);
         this.broker = builder.broker;
+        this.kafka = builder.kafka;
         this.queues = builder.queues;
-        this.findsQueues = builder.findsQueues && broker == null && queues == null;
+        this.findsQueues = builder.findsQueues && broker == null && kafka == null && queues == null;
         this.patience = builder.patience;
     }
 
@@ -71,9 +75,9 @@ public final class Services implements AutoCloseable {
     /** Returns a new inspection, which the caller closes. */
     public BrokerInspection inspectBroker() {
         if (broker != null) return RabbitInspection.of(broker);
-        return new PostgresInspection(
-                this::places,
-                databases.stream().flatMap(each -> each.chosen().stream()).toList());
+        var chosen = databases.stream().flatMap(each -> each.chosen().stream()).toList();
+        if (kafka != null) return KafkaInspection.of(kafka, chosen.isEmpty());
+        return new PostgresInspection(this::places, chosen);
     }
 
     private List<Place> places() {
@@ -261,6 +265,7 @@ public final class Services implements AutoCloseable {
         private final Duration patience;
         private final List<Database> databases = new ArrayList<>();
         private @Nullable BrokerAccess broker;
+        private @Nullable KafkaAccess kafka;
         private @Nullable Place queues;
         private boolean findsQueues = true;
 
@@ -307,6 +312,16 @@ public final class Services implements AutoCloseable {
 
         public Builder broker(BrokerAccess access) {
             this.broker = access;
+            return this;
+        }
+
+        /** Names a Kafka cluster without TLS and SASL, whose services use the default prefix. */
+        public Builder kafka(String servers) throws UnreachableException {
+            return kafka(KafkaAccess.of(new EnvironmentVariables(Map.of(EnvironmentVariables.KAFKA_SERVERS, servers))));
+        }
+
+        public Builder kafka(KafkaAccess access) {
+            this.kafka = access;
             return this;
         }
 
