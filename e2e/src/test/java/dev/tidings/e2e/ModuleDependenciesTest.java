@@ -41,6 +41,7 @@ class ModuleDependenciesTest {
             .resideInAnyPackage(
                     "dev.tidings.json..",
                     "dev.tidings.rabbitmq..",
+                    "dev.tidings.kafka..",
                     "dev.tidings.postgres..",
                     "dev.tidings.testkit..",
                     "dev.tidings.embedded..",
@@ -65,6 +66,7 @@ class ModuleDependenciesTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "dev.tidings.rabbitmq..",
+                    "dev.tidings.kafka..",
                     "dev.tidings.postgres..",
                     "dev.tidings.testkit..",
                     "dev.tidings.embedded..",
@@ -93,8 +95,22 @@ class ModuleDependenciesTest {
                     "dev.tidings.json..",
                     "dev.tidings.postgres..",
                     "dev.tidings.rabbitmq..",
+                    "dev.tidings.kafka..",
                     "dev.tidings.testkit..",
                     "dev.tidings.embedded..",
+                    "dev.tidings.spring..");
+
+    @ArchTest
+    static final ArchRule kafka_knows_no_other_adapter = noClasses()
+            .that()
+            .resideInAPackage("dev.tidings.kafka..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.tidings.json..",
+                    "dev.tidings.rabbitmq..",
+                    "dev.tidings.postgres..",
+                    "dev.tidings.operations..",
                     "dev.tidings.spring..");
 
     @ArchTest
@@ -106,6 +122,7 @@ class ModuleDependenciesTest {
             .resideInAnyPackage(
                     "dev.tidings.json..",
                     "dev.tidings.rabbitmq..",
+                    "dev.tidings.kafka..",
                     "dev.tidings.testkit..",
                     "dev.tidings.embedded..",
                     "dev.tidings.spring..");

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -35,12 +35,14 @@ final class Supervisor {
     private final Cluster cluster;
     private final Registry registry;
     private final BackgroundTask task;
-    private final Map<CompletableFuture<Void>, Topology> pending = new ConcurrentHashMap<>();
+    private final List<Declaration> pending = new CopyOnWriteArrayList<>();
     private volatile Topology wanted = Topology.empty();
 
     // Only the task's thread uses these.
     private final Interval fullLook = new Interval(FULL_LOOK);
     private @Nullable String registryId;
+
+    private record Declaration(Topology topology, CompletableFuture<Void> done) {}
 
     Supervisor(Cluster cluster) {
         this.cluster = cluster;
@@ -59,13 +61,13 @@ final class Supervisor {
     synchronized CompletionStage<Void> declare(Topology topology) {
         var declared = new CompletableFuture<Void>();
         wanted = wanted.and(topology);
-        pending.put(declared, topology);
+        pending.add(new Declaration(topology, declared));
         task.wake();
         return declared;
     }
 
     private Duration pass() {
-        var asked = Map.copyOf(pending); // before the topology is read
+        var asked = List.copyOf(pending); // before the topology is read
         try {
             if (fullLook.isOver() || !asked.isEmpty() || !cluster.state().isConnected()) answer(asked, repair(wanted));
             else cluster.registryLog().refresh();
@@ -84,7 +86,7 @@ final class Supervisor {
                             ? rights()
                             : "Correct this for Kafka at " + cluster.settings().servers() + ".");
             cluster.state().report(condition);
-            asked.keySet().forEach(declared -> refuse(declared, condition.toString()));
+            asked.forEach(declared -> refuse(declared, condition.toString()));
             return FULL_LOOK;
         }
     }
@@ -183,15 +185,16 @@ final class Supervisor {
         registry.start(queue, topic, Map.of());
     }
 
-    private void answer(Map<CompletableFuture<Void>, Topology> asked, Map<String, BrokerCondition> missing) {
-        asked.forEach((declared, topology) -> {
+    private void answer(List<Declaration> asked, Map<String, BrokerCondition> missing) {
+        asked.forEach(declared -> {
             var own = new TreeMap<>(missing);
             own.keySet()
-                    .retainAll(
-                            shapesOf(topology).stream().map(Layout.Shape::name).toList());
+                    .retainAll(shapesOf(declared.topology()).stream()
+                            .map(Layout.Shape::name)
+                            .toList());
             if (own.isEmpty()) {
                 pending.remove(declared);
-                declared.complete(null);
+                declared.done().complete(null);
             } else
                 refuse(
                         declared,
@@ -201,9 +204,9 @@ final class Supervisor {
         });
     }
 
-    private void refuse(CompletableFuture<Void> declared, String what) {
+    private void refuse(Declaration declared, String what) {
         pending.remove(declared);
-        declared.completeExceptionally(new BrokerRefusalException("Kafka refuses " + what, null));
+        declared.done().completeExceptionally(new BrokerRefusalException("Kafka refuses " + what, null));
     }
 
     private String rights() {

@@ -5,6 +5,7 @@ import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+
 /** One node for all tests of this JVM. It ends with the JVM. */
 public final class SharedKafka {
     private static @Nullable KafkaCluster cluster;
