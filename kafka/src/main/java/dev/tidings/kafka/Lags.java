@@ -22,6 +22,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.LeaderNotAvailableException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,6 +106,7 @@ final class Lags {
         try {
             var sources = new HashMap<String, Set<Topic>>();
             forEach(existing, reading, queue -> sources.put(queue, cluster.sourcesOf(queue)));
+            if (!sources.isEmpty()) dropOffline(sources, reading);
             if (!sources.isEmpty()) readGroups(sources, reading);
         } catch (KafkaException e) {
             for (var queue : existing)
@@ -124,6 +127,29 @@ final class Lags {
                 reading.failures().put(queue, e);
             }
         }
+    }
+
+    /** A question about a partition without a leader would wait for its timeout, and fail for all queues. */
+    private void dropOffline(Map<String, Set<Topic>> sources, Reading reading) {
+        var names = sources.values().stream()
+                .flatMap(Set::stream)
+                .map(Topic::name)
+                .distinct()
+                .toList();
+        cluster.admin().describeTopics(names).topicNameValues().forEach((name, call) -> {
+            try {
+                for (var each : Calls.answer(call).partitions())
+                    if (each.leader() == null || each.leader().isEmpty())
+                        throw new LeaderNotAvailableException(
+                                "the partition " + name + "-" + each.partition() + " has no leader");
+            } catch (LeaderNotAvailableException | UnknownTopicOrPartitionException | AuthorizationException e) {
+                sources.forEach((queue, topics) -> {
+                    if (topics.stream().anyMatch(topic -> topic.name().equals(name)))
+                        reading.failures().put(queue, e);
+                });
+            }
+        });
+        sources.keySet().removeAll(reading.failures().keySet());
     }
 
     /** Reads the commits last, so that a record that is read and then deleted never looks lost. */
