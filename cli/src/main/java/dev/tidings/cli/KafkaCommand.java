@@ -98,7 +98,7 @@ final class KafkaCommand {
     }
 
     private int decide(Function<KafkaOperations, KafkaOperations.Outcome> decision) {
-        var command = spec.commandLine();
+        var command = spec.commandLine().getParseResult().asCommandLineList().getLast();
         if (environment.kafkaServers() == null)
             throw new ParameterException(command, "This needs Kafka: set " + EnvironmentVariables.KAFKA_SERVERS + ".");
         try {
