@@ -35,10 +35,11 @@ class ConsoleWithoutAmqpTest {
 
     /** A FilteredClassLoader would not do, because its parent links the classes. */
     @Test
-    void the_console_shows_queues_in_postgresql_without_the_amqp_client() throws Exception {
+    void the_console_shows_queues_in_postgresql_without_the_clients_of_other_brokers() throws Exception {
         var path = new ArrayList<URL>();
         for (var entry : System.getProperty("java.class.path").split(File.pathSeparator, -1))
-            if (!entry.contains("amqp-client")) path.add(Path.of(entry).toUri().toURL());
+            if (!entry.matches(".*(amqp-client|kafka-clients|tidings-kafka|kafka.target).*"))
+                path.add(Path.of(entry).toUri().toURL());
         var source = database.another();
         PostgresStore.of(source, "tidings").migrate();
         var thread = Thread.currentThread();
@@ -82,7 +83,7 @@ class ConsoleWithoutAmqpTest {
                     });
         }
 
-        private static String page(Console console, String path) {
+        static String page(Console console, String path) {
             var user = new User("ada", Role.OPERATOR, "secret");
             var request = new Request("GET", path, "", Map.of(), InputStream.nullInputStream(), user, Map.of());
             return new String(console.answer(request).body(), StandardCharsets.UTF_8);

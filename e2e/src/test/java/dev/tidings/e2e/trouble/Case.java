@@ -21,6 +21,7 @@ interface Case {
         all.putAll(SagaCases.all());
         all.putAll(ProjectionCases.all());
         all.putAll(ServerCases.all());
+        all.putAll(KafkaCases.all());
         return all;
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Causes each trouble of the catalogue, sees it in the metric, the health, the doctor, the console and the alert,
- * applies the remedy, and sees all of them clear. The cases run side by side, on RabbitMQ and PostgreSQL.
+ * applies the remedy, and sees all of them clear. The cases run side by side, on RabbitMQ, Kafka and PostgreSQL.
  * {@code -Dtidings.troubles=REGEX} chooses cases by their codes.
  */
 @Tag("rabbitmq")
@@ -48,8 +48,13 @@ class CatalogueWalkTest {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 
+    private static Ward.Transport transportOf(TroubleKind kind) {
+        if (KafkaCases.all().containsKey(kind)) return Ward.Transport.KAFKA;
+        return kind == TroubleKind.SNAPSHOT_OLD ? Ward.Transport.POSTGRES : Ward.Transport.RABBITMQ;
+    }
+
     private TroubleKind walk(TroubleKind kind, Case chosen, Servers servers) throws Exception {
-        try (var ward = new Ward(nameOf(kind), servers, kind == TroubleKind.SNAPSHOT_OLD);
+        try (var ward = new Ward(nameOf(kind), servers, transportOf(kind));
                 var faces = new Faces(ward)) {
             var remedy = chosen.cause(ward);
 

@@ -12,6 +12,7 @@ import dev.tidings.console.web.User;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.HttpEndpoint;
+import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.doctor.Doctor;
 import dev.tidings.operations.doctor.Finding;
@@ -22,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +42,9 @@ final class Faces implements AutoCloseable {
     Faces(Ward ward) throws UnreachableException {
         this.ward = ward;
         var services = Services.builder().database("walk", ward.servers().forPeople(), ward.name());
-        if (!ward.hasQueuesInDatabase()) services.broker(ward.brokerUri());
+        var variables = new EnvironmentVariables(ward.brokerVariables());
+        if (variables.brokerUri() != null) services.broker(ward.brokerUri());
+        if (variables.kafkaServers() != null) services.kafka(KafkaAccess.of(variables));
         this.console = Console.start(services.build());
     }
 
@@ -75,8 +79,11 @@ final class Faces implements AutoCloseable {
 
     private void awaitInConsole(Finding finding) {
         var address = String.valueOf(finding.page());
-        // The tables of the queues belong to no service.
-        var service = finding.kind() == TroubleKind.SNAPSHOT_OLD ? "" : "[data-service=" + ward.name() + "]";
+        // Topics and the tables of the queues belong to no service.
+        var service =
+                finding.kind() == TroubleKind.SNAPSHOT_OLD || finding.about().startsWith("topic ")
+                        ? ""
+                        : "[data-service=" + ward.name() + "]";
         patiently()
                 .alias("console")
                 .untilAsserted(() -> assertThat(
@@ -100,14 +107,14 @@ final class Faces implements AutoCloseable {
 
     private List<Finding> doctor(List<HttpEndpoint> health) {
         var database = ward.servers().database();
-        var environment = new EnvironmentVariables(Map.of(
-                "TIDINGS_BROKER_URI", ward.hasQueuesInDatabase() ? "" : ward.brokerUri(),
+        var variables = new HashMap<>(ward.brokerVariables());
+        variables.putAll(Map.of(
                 "TIDINGS_DATABASE_URL", database.jdbcUrl(),
                 "TIDINGS_DATABASE_USER", database.user(),
                 "TIDINGS_DATABASE_PASSWORD", database.password()));
         var request =
                 new Doctor.Request(List.of(ward.name()), List.of(), Set.of(), health, null, TroubleKind.LATE_AFTER);
-        return new Doctor(environment, request, InstantSource.system())
+        return new Doctor(new EnvironmentVariables(variables), request, InstantSource.system())
                 .diagnose()
                 .findings();
     }

@@ -7,13 +7,17 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.Tidings;
+import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.micrometer.TidingsMetrics;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.monitoring.Sample;
 import dev.tidings.spi.monitoring.TidingsListener;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -24,9 +28,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -44,10 +50,16 @@ final class Ward implements AutoCloseable {
     private final List<String> earlierScrapes = new ArrayList<>();
     private int brokerPort;
     private int databasePort;
-    private final boolean hasQueuesInDatabase;
+    private final Transport transport;
     private UnaryOperator<Tidings.Builder> settings = UnaryOperator.identity();
     private volatile @Nullable Instance instance;
     private String healthyScrape = "";
+
+    enum Transport {
+        RABBITMQ,
+        POSTGRES,
+        KAFKA
+    }
 
     private record Instance(Tidings tidings, Scraper scraper, HealthIndicator health, AutoCloseable all) {}
 
@@ -66,8 +78,8 @@ final class Ward implements AutoCloseable {
         }
     }
 
-    Ward(String name, Servers servers, boolean hasQueuesInDatabase) {
-        this.hasQueuesInDatabase = hasQueuesInDatabase;
+    Ward(String name, Servers servers, Transport transport) {
+        this.transport = transport;
         this.name = name;
         this.servers = servers;
         this.service = new Service(name, servers.forPeople(), name);
@@ -103,8 +115,29 @@ final class Ward implements AutoCloseable {
         this.databasePort = databasePort;
     }
 
-    boolean hasQueuesInDatabase() {
-        return hasQueuesInDatabase;
+    /** Returns the variables that name the broker for an operator. */
+    Map<String, String> brokerVariables() {
+        return switch (transport) {
+            case RABBITMQ -> Map.of(EnvironmentVariables.BROKER_URI, brokerUri());
+            case POSTGRES -> Map.of();
+            case KAFKA ->
+                Map.of(
+                        EnvironmentVariables.KAFKA_SERVERS,
+                        SharedKafka.servers(),
+                        EnvironmentVariables.KAFKA_PREFIX,
+                        name);
+        };
+    }
+
+    private Broker broker(DataSource pool) {
+        return switch (transport) {
+            case RABBITMQ ->
+                RabbitBroker.builder(URI.create(brokerUri(brokerPort))).build();
+            case POSTGRES ->
+                PostgresBroker.builder(pool).schema(name + "_queues").build();
+            case KAFKA ->
+                KafkaBroker.builder(SharedKafka.servers(), name).prefix(name).build();
+        };
     }
 
     <T extends AutoCloseable> T closeLater(T resource) {
@@ -142,13 +175,7 @@ final class Ward implements AutoCloseable {
         var scraper = new Scraper();
         var builder = Tidings.builder()
                 .source("urn:test:" + name)
-                .broker(
-                        hasQueuesInDatabase
-                                ? PostgresBroker.builder(pool)
-                                        .schema(name + "_queues")
-                                        .build()
-                                : RabbitBroker.builder(URI.create(brokerUri(brokerPort)))
-                                        .build())
+                .broker(broker(pool))
                 .format(CloudEventsJson.format())
                 .types(UserCreated.class)
                 .listener(TidingsMetrics.of(scraper.metrics))
