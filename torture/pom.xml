@@ -30,6 +30,20 @@
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka-server</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-testkit</artifactId>
     </dependency>
     <dependency>

@@ -6,6 +6,7 @@
     </encoder>
   </appender>
   <logger name="com.zaxxer.hikari" level="error"/>
+  <logger name="org.apache.kafka.clients.NetworkClient" level="error"/>
   <root level="warn">
     <appender-ref ref="STDERR"/>
   </root>

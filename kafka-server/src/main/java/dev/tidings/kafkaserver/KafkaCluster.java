@@ -1,6 +1,7 @@
 package dev.tidings.kafkaserver;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -48,6 +49,7 @@ public final class KafkaCluster implements AutoCloseable {
     public static final class Builder {
         private final Path directory;
         private final IntSupplier ports;
+        private final List<Proxied> proxied = new ArrayList<>();
         private int size = 1;
         private IntFunction<Map<String, String>> more = id -> Map.of();
         private List<String> jvmOptions = List.of(
@@ -55,6 +57,8 @@ public final class KafkaCluster implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote");
+
+        private record Proxied(int node, String name, int port, int proxyPort) {}
 
         private Builder(Path directory, IntSupplier ports) {
             this.directory = directory;
@@ -70,6 +74,12 @@ public final class KafkaCluster implements AutoCloseable {
         /** Adds or replaces settings, by the id of a node. Its listeners are {@code CLIENT} and {@code CONTROLLER}. */
         public Builder settings(IntFunction<Map<String, String>> more) {
             this.more = more;
+            return this;
+        }
+
+        /** Adds a listener to a node that sends its clients to a proxy. All nodes need listeners of the same names. */
+        public Builder proxied(int node, String name, int port, int proxyPort) {
+            proxied.add(new Proxied(node, name, port, proxyPort));
             return this;
         }
 
@@ -110,8 +120,21 @@ public final class KafkaCluster implements AutoCloseable {
                     IntStream.range(0, size)
                             .mapToObj(each -> each + "@" + HOST + ":" + controllers[each])
                             .collect(Collectors.joining(",")));
+            for (var listener : proxied) if (listener.node() == id) add(listener, settings);
             settings.putAll(more.apply(id));
             return new KafkaNode(id, port, home, settings, jvmOptions);
+        }
+
+        private static void add(Proxied listener, Properties settings) {
+            var address = listener.name() + "://" + HOST + ":";
+            settings.putIfAbsent("advertised.listeners", settings.getProperty("listeners"));
+            append(settings, "listeners", address + listener.port());
+            append(settings, "advertised.listeners", address + listener.proxyPort());
+            append(settings, "listener.security.protocol.map", listener.name() + ":PLAINTEXT");
+        }
+
+        private static void append(Properties settings, String name, String value) {
+            settings.put(name, settings.getProperty(name) + "," + value);
         }
 
         private Properties smallServer() {

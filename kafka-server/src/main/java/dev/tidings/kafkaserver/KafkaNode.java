@@ -127,6 +127,28 @@ public final class KafkaNode {
         if (process != null) process.destroyForcibly().onExit().join();
     }
 
+    /** Suspends the process with SIGSTOP until {@link #goOn}. Meanwhile it cannot notice the end of this JVM. */
+    public void pause() {
+        signal("-STOP");
+    }
+
+    public void goOn() {
+        signal("-CONT");
+    }
+
+    private synchronized void signal(String signal) {
+        try {
+            if (!isRunning()) throw new IOException("it does not run. See " + log());
+            int code = new ProcessBuilder(
+                            "kill", signal, Long.toString(process().pid()))
+                    .start()
+                    .waitFor();
+            if (code != 0) throw new IOException("kill " + signal + " ended with " + code);
+        } catch (IOException | InterruptedException e) {
+            throw failure(e);
+        }
+    }
+
     private IllegalStateException failure(Exception cause) {
         if (cause instanceof InterruptedException) Thread.currentThread().interrupt();
         return new IllegalStateException("Kafka node " + id + " on port " + port + ": " + cause.getMessage(), cause);

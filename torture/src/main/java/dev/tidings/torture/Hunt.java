@@ -7,6 +7,7 @@ import dev.tidings.torture.fault.Faults;
 import dev.tidings.torture.ledger.Violation;
 import dev.tidings.torture.report.Findings;
 import dev.tidings.torture.report.Progress;
+import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ final class Hunt {
     private static final Duration PATIENCE_WITH_THE_REFUSED = Duration.ofSeconds(75);
     /** A message that killed its consumer returns after a lease of 30 s, and may do so several times. */
     private static final Duration PATIENCE_WITH_THE_DEAD = Duration.ofSeconds(40);
+
+    /** The faults for Kafka's defects are long, and hold work back themselves. So a small load is enough. */
+    private static final int KAFKA_LOAD_DIVISOR = 50;
 
     private static final Pattern TRANSFER = Pattern.compile("\\bt(\\d+)\\b");
 
@@ -109,7 +113,12 @@ final class Hunt {
                 .filter(violation -> violation.check() != Violation.Check.HARNESS)
                 .toList();
         if (bug.isDeadly()) return ofLoops(violations);
-        return violations.stream().anyMatch(each -> each.check().isFinal()) ? beyondDoubt(violations) : violations;
+        // A rebalance can outlast the patience. So a loss on Kafka counts only if no message waits anywhere.
+        boolean mayBeLate = bug.transport() == Transport.KAFKA
+                && violations.stream().anyMatch(each -> each.check() == Violation.Check.LEFT_OVER);
+        return mayBeLate || violations.stream().anyMatch(each -> each.check().isFinal())
+                ? beyondDoubt(violations)
+                : violations;
     }
 
     /** Keeps the violations that waiting cannot repair, because the run did not wait for the others. */
@@ -130,8 +139,12 @@ final class Hunt {
             throws Exception {
         world.begin(new Bank(bug));
         var troubles = new TorturePlan.Troubles(TROUBLES, deadly ? DEADLY_OF : 0);
-        var load = new TorturePlan.Load(round.messages(), RATE, Duration.ofMinutes(5), seed + round.number(), troubles);
-        return new Run(world, new TorturePlan(load, Faults.named(faults), FAULT_EVERY, patience, bug), progress).run();
+        boolean isKafka = world.uses(Transport.KAFKA);
+        int divisor = isKafka ? KAFKA_LOAD_DIVISOR : 1;
+        var load = new TorturePlan.Load(
+                round.messages() / divisor, RATE / divisor, Duration.ofMinutes(5), seed + round.number(), troubles);
+        var plan = new TorturePlan(load, Faults.named(faults), FAULT_EVERY, patience, bug, isKafka ? 1 : 0);
+        return new Run(world, plan, progress).run();
     }
 
     private static int after(List<Violation> violations, int all) {

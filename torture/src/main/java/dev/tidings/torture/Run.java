@@ -11,6 +11,7 @@ import dev.tidings.torture.ledger.Ledger;
 import dev.tidings.torture.ledger.Violation;
 import dev.tidings.torture.report.Findings;
 import dev.tidings.torture.report.Progress;
+import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.Witness;
 import dev.tidings.torture.world.World;
 import java.io.IOException;
@@ -82,7 +83,8 @@ public final class Run {
     private Findings run(Ledger ledger, FaultInjector striker, @Nullable Witness witness)
             throws InterruptedException, SQLException {
         try {
-            striker.start();
+            // Kafka's producer connects only at its first record, so an earlier fault would miss it.
+            striker.start(() -> !world.uses(Transport.KAFKA) || effects() > 0);
             drive(ledger, striker);
         } finally {
             striker.end();

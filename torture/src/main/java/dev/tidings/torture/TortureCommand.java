@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code ./tidings torture}. Exit code 0: all checks passed. 3: violations. 1: the run itself failed. */
 @Command(
         name = "tidings torture",
-        description = "Starts RabbitMQ nodes, two PostgreSQL servers, producers and consumers on this machine, with"
+        description = "Starts broker nodes, two PostgreSQL servers, producers and consumers on this machine, with"
                 + " proxies between them. Sends transfers of money through two hops and causes one fault after another."
                 + " At the end, each acknowledged transfer must have taken effect once at each hop, in order per"
                 + " account, and no money may be missing.%n",
@@ -55,7 +55,7 @@ public final class TortureCommand implements Callable<Integer> {
     @Option(
             names = "--transport",
             paramLabel = "NAME",
-            description = "rabbitmq (the default), or postgres for queues in a third PostgreSQL server.")
+            description = "rabbitmq (the default), kafka, or postgres for queues in a third PostgreSQL server.")
     private Transport transport = Transport.RABBITMQ;
 
     @Option(
@@ -127,9 +127,8 @@ public final class TortureCommand implements Callable<Integer> {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            defaultValue = "1",
-            description = "Number of broker nodes, 1 or 3; default ${DEFAULT-VALUE}.")
-    private int nodes;
+            description = "Number of broker nodes, 1 or 3; default 1, but 3 for Kafka without --seeded-bugs.")
+    private @Nullable Integer nodes;
 
     @Option(
             names = "--producers",
@@ -209,8 +208,10 @@ public final class TortureCommand implements Callable<Integer> {
             kinds();
             if (previous == null && faults.contains("rolling-upgrade"))
                 throw new IllegalArgumentException("the fault rolling-upgrade needs --previous");
-            if (transport == Transport.POSTGRES && (orders > 0 || nodes != 1 || previous != null))
-                throw new IllegalArgumentException("--orders, --nodes and --previous need --transport rabbitmq");
+            if (transport != Transport.RABBITMQ && (orders > 0 || previous != null))
+                throw new IllegalArgumentException("--orders and --previous need --transport rabbitmq");
+            if (transport == Transport.POSTGRES && nodes() != 1)
+                throw new IllegalArgumentException("--nodes needs --transport rabbitmq or kafka");
             if (rounds < 0 || (rounds > 0 && (orders > 0 || seededBugs)))
                 throw new IllegalArgumentException(
                         "--rounds must not be negative, and does not apply to --orders or --seeded-bugs");
@@ -226,9 +227,14 @@ public final class TortureCommand implements Callable<Integer> {
         }
     }
 
+    private int nodes() {
+        if (nodes != null) return nodes;
+        return transport == Transport.KAFKA && !seededBugs ? 3 : 1;
+    }
+
     private WorldSettings settings(Path place) {
         var classPath = previous == null ? "" : PreviousRelease.classPath(previous);
-        return new WorldSettings(place, nodes, producers, consumers, longestPause, classPath, transport);
+        return new WorldSettings(place, nodes(), producers, consumers, longestPause, classPath, transport);
     }
 
     private int order(World world, long chosen, Progress progress) throws Exception {

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
@@ -12,11 +13,12 @@ import dev.tidings.torture.bug.SeededBug;
 import dev.tidings.torture.world.BoundQueue;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Start arguments of a process.
  *
- * @param broker address of the broker's proxy; a JDBC URL for queues in PostgreSQL
+ * @param broker address of the broker's proxy; a JDBC URL for queues in PostgreSQL, or {@code kafka:SERVERS}
  * @param database JDBC URL of the database's proxy, with user, password and search path
  * @param port HTTP port of a producer
  */
@@ -26,6 +28,7 @@ public record WorkerSettings(String name, URI broker, String database, int port)
     public static final String BUG = "tidings.torture.bug";
 
     private static final String CONCURRENCY = "tidings.torture.concurrency";
+    private static final String GROUP_PROTOCOL = "tidings.torture.group.protocol";
     private static final String SOURCE = "urn:tidings:torture:";
 
     /** Returns the arguments for {@code main}. */
@@ -46,6 +49,11 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return List.of("-D" + CONCURRENCY + "=" + concurrency);
     }
 
+    /** Returns the options of a JVM whose consumers of Kafka have this {@code group.protocol}. */
+    public static List<String> withGroupProtocol(String protocol) {
+        return List.of("-D" + GROUP_PROTOCOL + "=" + protocol);
+    }
+
     static Subscription ordered(BoundQueue queue) {
         var subscription = Subscription.of(queue.queue()).ordered();
         var concurrency = Integer.getInteger(CONCURRENCY);
@@ -63,10 +71,16 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return pool;
     }
 
-    private Broker client() {
-        return "jdbc".equals(broker.getScheme())
-                ? PostgresBroker.of(pool(broker.toString()))
-                : RabbitBroker.builder(broker).connectionName(name).build();
+    private Broker client(String role) {
+        return switch (broker.getScheme()) {
+            case "jdbc" -> PostgresBroker.of(pool(broker.toString()));
+            case "kafka" ->
+                KafkaBroker.builder(broker.getSchemeSpecificPart(), role)
+                        .properties(Map.of("client.id", name))
+                        .consumer(Map.of("group.protocol", System.getProperty(GROUP_PROTOCOL, "classic")))
+                        .build();
+            default -> RabbitBroker.builder(broker).connectionName(name).build();
+        };
     }
 
     /** Builds Tidings. Defects are planted only here. */
@@ -76,7 +90,7 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         System.out.println(name + " runs on " + Tidings.class.getResource("Tidings.class"));
         return Tidings.builder()
                 .source(SOURCE + role)
-                .broker(bug.ofBroker().apply(client()))
+                .broker(bug.ofBroker().apply(client(role)))
                 .format(CloudEventsJson.format())
                 .transactions(bug.ofTransactions().apply(store.transactions()))
                 .store(bug.ofStore().apply(store));

@@ -180,7 +180,7 @@ enum DeliveryBug implements SeededBug {
     }
 
     @SuppressWarnings("unchecked") // the port declares this type
-    private static DefectPatch receivers(UnaryOperator<Consumer<Delivery>> change) {
+    static DefectPatch receivers(UnaryOperator<Consumer<Delivery>> change) {
         return DefectPatch.broker(method(
                 Broker.class,
                 "consume",

@@ -15,7 +15,8 @@ public final class SeededBugs {
                         DeliveryBug.values(),
                         InboxBug.values(),
                         UnhandledBug.values(),
-                        QueueBug.values())
+                        QueueBug.values(),
+                        KafkaBug.values())
                 .flatMap(Stream::of)
                 .toList();
     }

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class FaultInjector {
 
     private static final Logger log = LoggerFactory.getLogger(FaultInjector.class);
+    private static final int FLOWS_WITHIN_SECONDS = 60;
 
     private final World world;
     private final List<Fault> kinds;
@@ -49,9 +51,14 @@ public final class FaultInjector {
     }
 
     public void start() {
+        start(() -> true);
+    }
+
+    /** @param isLoadFlowing the first fault waits for it, about a minute at most */
+    public void start(BooleanSupplier isLoadFlowing) {
         if (!leftOut.isEmpty()) teller.accept("faults that this run has no target for: " + String.join(", ", leftOut));
         if (kinds.isEmpty()) return;
-        thread = Thread.ofPlatform().name("striker").start(this::strikeUntilEnd);
+        thread = Thread.ofPlatform().name("striker").start(() -> strikeUntilEnd(isLoadFlowing));
     }
 
     public List<PastFault> struck() {
@@ -74,8 +81,10 @@ public final class FaultInjector {
         return thread == null || !thread.isAlive();
     }
 
-    private void strikeUntilEnd() {
+    private void strikeUntilEnd(BooleanSupplier isLoadFlowing) {
         try {
+            for (int second = 0; second < FLOWS_WITHIN_SECONDS && !isLoadFlowing.getAsBoolean(); second++)
+                if (ending.await(1, TimeUnit.SECONDS)) return;
             while (!ending.await(every.toMillis(), TimeUnit.MILLISECONDS)) {
                 if (round.isEmpty()) round.addAll(Faults.round(kinds, random));
                 strike(round.remove());

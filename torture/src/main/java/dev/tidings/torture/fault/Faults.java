@@ -1,6 +1,8 @@
 package dev.tidings.torture.fault;
 
 import dev.tidings.torture.bank.Obstacle;
+import dev.tidings.torture.fault.NodeFault.Role;
+import dev.tidings.torture.fault.NodeFault.Signal;
 import dev.tidings.torture.proxy.Direction;
 import dev.tidings.torture.proxy.DroppableAnswer;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.GroupType;
 
 /** All kinds of faults. Add new classes to the list. */
 public final class Faults {
@@ -18,13 +21,13 @@ public final class Faults {
             new KillProcess(Side.CONSUMER),
             new StopProcess(Side.PRODUCER),
             new StopProcess(Side.CONSUMER),
-            new KillBroker(KillBroker.Which.LEADER),
+            new OnEitherBroker(new KillBroker(KillBroker.Which.LEADER), new NodeFault(Signal.KILL, Role.LEADER)),
             new KillBroker(KillBroker.Which.FOLLOWER),
-            new KillBroker(KillBroker.Which.ALL),
+            new OnEitherBroker(new KillBroker(KillBroker.Which.ALL), new NodeFault(Signal.KILL, Role.ALL_BROKERS)),
             new KillDatabase(),
             new PauseProcess(Side.PRODUCER),
             new PauseProcess(Side.CONSUMER),
-            new PauseBroker(),
+            new OnEitherBroker(new PauseBroker(), new NodeFault(Signal.PAUSE, Role.BROKER)),
             new PauseDatabase(),
             new ResetConnections(),
             new FreezeLine(Direction.TO_CLIENT),
@@ -62,7 +65,19 @@ public final class Faults {
             new SwallowedAnswer(DroppableAnswer.ROW_OF_MESSAGE),
             new RevokeTableRight("revoke-publish", "insert on message"),
             new RevokeTableRight("revoke-ack", "delete on message"),
-            new DiskFull());
+            new DiskFull(),
+            new NodeFault(Signal.KILL, Role.CONTROLLER),
+            new NodeFault(Signal.KILL, Role.COORDINATOR),
+            new NodeFault(Signal.PAUSE, Role.CONTROLLER),
+            new NodeFault(Signal.PAUSE, Role.COORDINATOR),
+            new NodeFault(Signal.STOP, Role.BROKER),
+            new Rebalance(GroupType.CLASSIC),
+            new Rebalance(GroupType.CONSUMER),
+            new KillBusyConsumer(),
+            new LongFreeze(Side.PRODUCER, true),
+            new LongFreeze(Side.PRODUCER, false),
+            new LongFreeze(Side.CONSUMER, false),
+            new AddPartition());
 
     private Faults() {}
 

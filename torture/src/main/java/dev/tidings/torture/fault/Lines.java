@@ -16,9 +16,9 @@ final class Lines {
 
     private Lines() {}
 
-    /** With queues in PostgreSQL, chooses a line to them, so that one round tests the adapter with each fault. */
+    /** Except with RabbitMQ, chooses a line to the queues, so that one round tests the adapter with each fault. */
     static FaultProxy any(World world, RandomGenerator random) {
-        if (world.uses(Transport.POSTGRES)) return of(world.workers(), WorkerProcess::toBroker, random);
+        if (!world.uses(Transport.RABBITMQ)) return of(world.workers(), WorkerProcess::toBroker, random);
         var all = world.proxies();
         return all.get(random.nextInt(all.size()));
     }

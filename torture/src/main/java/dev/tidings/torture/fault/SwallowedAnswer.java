@@ -18,8 +18,8 @@ record SwallowedAnswer(DroppableAnswer prey) implements Fault {
     @Override
     public String kind() {
         return switch (prey) {
-            case CONFIRM, ROW_OF_PUBLISH -> "lost-confirm";
-            case ACK_OF_CONSUMER, STATEMENT_WITH_ACKS -> "lost-ack";
+            case CONFIRM, ROW_OF_PUBLISH, PRODUCE_RESPONSE -> "lost-confirm";
+            case ACK_OF_CONSUMER, STATEMENT_WITH_ACKS, OFFSET_COMMIT_REQUEST -> "lost-ack";
             case ROW_OF_MESSAGE -> "lost-delivery";
             case COMMIT_ANSWER -> "lost-commit";
         };
@@ -48,8 +48,9 @@ record SwallowedAnswer(DroppableAnswer prey) implements Fault {
 
     private List<FaultProxy> lines(World world, RandomGenerator random) {
         return switch (prey) {
-            case CONFIRM, ROW_OF_PUBLISH -> Lines.inTurn(world.workers(), WorkerProcess::toBroker, random);
-            case ACK_OF_CONSUMER, STATEMENT_WITH_ACKS, ROW_OF_MESSAGE ->
+            case CONFIRM, ROW_OF_PUBLISH, PRODUCE_RESPONSE ->
+                Lines.inTurn(world.workers(), WorkerProcess::toBroker, random);
+            case ACK_OF_CONSUMER, STATEMENT_WITH_ACKS, OFFSET_COMMIT_REQUEST, ROW_OF_MESSAGE ->
                 Lines.inTurn(world.consumers(), WorkerProcess::toBroker, random);
             case COMMIT_ANSWER -> Lines.inTurn(world.workers(), WorkerProcess::toDatabase, random);
         };

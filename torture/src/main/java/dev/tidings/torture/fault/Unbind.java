@@ -1,5 +1,6 @@
 package dev.tidings.torture.fault;
 
+import dev.tidings.torture.world.Bindings;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -15,6 +16,11 @@ record Unbind() implements Fault {
     }
 
     @Override
+    public boolean fits(World world) {
+        return world.queues() instanceof Bindings;
+    }
+
+    @Override
     public boolean refusesMessages() {
         return true;
     }
@@ -22,7 +28,8 @@ record Unbind() implements Fault {
     @Override
     public ActiveFault strike(World world, RandomGenerator random) throws Exception {
         var queue = world.targets().unbound();
-        world.queues().bind(queue, false);
-        return new ActiveFault(queue.queue(), UNBOUND, () -> world.queues().bind(queue, true));
+        var bindings = (Bindings) world.queues();
+        bindings.bind(queue, false);
+        return new ActiveFault(queue.queue(), UNBOUND, () -> bindings.bind(queue, true));
     }
 }

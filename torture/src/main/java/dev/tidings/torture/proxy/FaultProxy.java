@@ -7,6 +7,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -14,13 +17,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A TCP proxy between a process and a server. Its port never changes. Thread-safe. */
+/** A TCP proxy between a process and a server, or the nodes of a cluster. Its ports never change. Thread-safe. */
 public final class FaultProxy implements AutoCloseable {
 
     private final String name;
-    private final IntSupplier target;
     private final Protocol protocol;
-    private final ServerSocket listener;
+    private final List<ServerSocket> listeners = new ArrayList<>();
     private final Set<Line> lines = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable Hunt> hunt = new AtomicReference<>();
     private final Gate gate = new Gate();
@@ -35,11 +37,18 @@ public final class FaultProxy implements AutoCloseable {
 
     /** @param target gives the server's port for each new connection */
     public FaultProxy(String name, IntSupplier target, Protocol protocol) throws IOException {
+        this(name, Map.of(0, target), protocol);
+    }
+
+    /** @param targets the servers' ports, by the port of the proxy that leads to each; 0 for any free one */
+    public FaultProxy(String name, Map<Integer, IntSupplier> targets, Protocol protocol) throws IOException {
         this.name = name;
-        this.target = target;
         this.protocol = protocol;
-        this.listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
-        Thread.ofVirtual().name("proxy-" + name).start(this::accept);
+        for (var route : targets.entrySet()) {
+            var listener = new ServerSocket(route.getKey(), 200, InetAddress.getLoopbackAddress());
+            listeners.add(listener);
+            Thread.ofVirtual().name("proxy-" + name).start(() -> accept(listener, route.getValue()));
+        }
     }
 
     public String name() {
@@ -47,7 +56,11 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     public int port() {
-        return listener.getLocalPort();
+        return ports().getFirst();
+    }
+
+    public List<Integer> ports() {
+        return listeners.stream().map(ServerSocket::getLocalPort).toList();
     }
 
     public Protocol protocol() {
@@ -100,18 +113,18 @@ public final class FaultProxy implements AutoCloseable {
         hunt.set(null);
     }
 
-    private void accept() {
+    private void accept(ServerSocket listener, IntSupplier target) {
         try {
             while (true) {
                 var client = listener.accept();
-                Thread.ofVirtual().name("line-" + name).start(() -> connect(client));
+                Thread.ofVirtual().name("line-" + name).start(() -> connect(client, target));
             }
         } catch (IOException closed) {
             reset();
         }
     }
 
-    private void connect(Socket client) {
+    private void connect(Socket client, IntSupplier target) {
         var server = new Socket();
         var line = new Line(client, server);
         try {
@@ -130,11 +143,11 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /** @return whether to drop this piece */
-    private boolean isSwallowed(byte[] piece, Direction direction) {
+    private boolean isSwallowed(byte[] piece, byte[] request, Direction direction) {
         var wanted = hunt.get();
         if (wanted == null
                 || wanted.prey().direction() != direction
-                || !wanted.prey().is(piece)) return false;
+                || !wanted.prey().is(piece, request)) return false;
         if (!hunt.compareAndSet(wanted, null)) return false;
         wanted.caught().countDown();
         return true;
@@ -142,7 +155,7 @@ public final class FaultProxy implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        listener.close();
+        for (var listener : listeners) listener.close();
         gate.open();
         reset();
     }
@@ -158,6 +171,7 @@ public final class FaultProxy implements AutoCloseable {
         private final Socket client;
         private final Socket server;
         private volatile boolean isSilent;
+        private volatile byte[] lastRequest = {};
 
         Line(Socket client, Socket server) {
             this.client = client;
@@ -186,8 +200,9 @@ public final class FaultProxy implements AutoCloseable {
                 if (isSilent) continue;
                 gate.pass(direction);
                 if (first && !delay.isZero()) Thread.sleep(delay); // the added latency
+                if (direction == Direction.TO_SERVER) lastRequest = piece;
                 var wanted = hunt.get();
-                if (wanted != null && isSwallowed(piece, direction)) {
+                if (wanted != null && isSwallowed(piece, lastRequest, direction)) {
                     if (wanted.prey().cuts()) throw new IOException("swallowed " + wanted.prey());
                     continue;
                 }

@@ -47,6 +47,15 @@ public enum Protocol {
             in.reset();
             return refuses;
         }
+    },
+    /** Kafka without TLS: each request and each response begins with its length. */
+    KAFKA {
+        @Override
+        byte[] next(DataInputStream in, Direction direction, boolean first) throws IOException {
+            var start = in.readNBytes(Integer.BYTES);
+            if (start.length < Integer.BYTES) throw new EOFException();
+            return with(start, in, int32(start, 0));
+        }
     };
 
     /** @throws EOFException at the end of the stream */

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
 /** The broker nodes, with the actions of an operator. Thread-safe. */
-public final class Brokers implements QueueServer {
+public final class Brokers implements QueueServer, Bindings {
 
     private final RabbitCluster cluster;
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A PostgreSQL server that holds only the queues, with the actions of an operator in plain SQL. */
-public final class QueueDatabase implements QueueServer {
+public final class QueueDatabase implements QueueServer, Bindings {
 
     private static final String SCHEMA = PostgresBroker.DEFAULT_SCHEMA;
     private static final Duration LONGEST_SEARCH = Duration.ofSeconds(15);

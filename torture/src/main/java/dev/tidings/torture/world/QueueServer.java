@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /** The server of the queues, with the actions that each transport has. They do not use Tidings' client. */
-public sealed interface QueueServer extends AutoCloseable permits Brokers, QueueDatabase {
+public sealed interface QueueServer extends AutoCloseable permits Brokers, QueueDatabase, KafkaServers {
 
     /** Removes the queues of an earlier run. */
     void prepare(Population population) throws IOException, SQLException, TimeoutException;
@@ -25,10 +25,7 @@ public sealed interface QueueServer extends AutoCloseable permits Brokers, Queue
     /** Returns the number of messages in each queue, unsettled ones included. */
     Map<String, Long> depths() throws SQLException;
 
-    /** Binds or unbinds a queue. Messages for an unbound queue cannot be routed. */
-    void bind(BoundQueue queue, boolean bound) throws IOException, SQLException, TimeoutException;
-
-    /** Publishes copies of the next messages to the end of the queue, and returns their number. */
+    /** Publishes copies of some messages to the end of the queue, and returns their number. */
     int duplicate(BoundQueue queue, int most) throws IOException, SQLException, TimeoutException, InterruptedException;
 
     /** Returns a witness that sees each later message with the exchange and routing key of this queue. */

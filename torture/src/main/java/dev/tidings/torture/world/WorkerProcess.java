@@ -7,6 +7,7 @@ import dev.tidings.torture.proxy.FaultProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A producer or a consumer, with its proxies. Thread-safe. */
 public final class WorkerProcess implements AutoCloseable {
@@ -17,6 +18,7 @@ public final class WorkerProcess implements AutoCloseable {
     private final FaultProxy toDatabase;
     private final KillableProcess process;
     private List<String> options = List.of(); // guarded by this
+    private List<String> lasting = List.of(); // guarded by this
     private boolean wanted; // guarded by this
     private boolean paused; // guarded by this
     private int deaths; // guarded by this
@@ -49,7 +51,7 @@ public final class WorkerProcess implements AutoCloseable {
 
     public synchronized void start() throws IOException {
         wanted = true;
-        process.start(options);
+        process.start(Stream.concat(lasting.stream(), options.stream()).toList());
     }
 
     /**
@@ -65,6 +67,11 @@ public final class WorkerProcess implements AutoCloseable {
             start();
         }
         soon.until(toBroker::hasConnections);
+    }
+
+    /** Sets options of the JVM for all later starts. Deployments keep them. */
+    public synchronized void keepOptions(List<String> lasting) {
+        this.lasting = List.copyOf(lasting);
     }
 
     /** Sends SIGKILL. The process stays down until {@link #start}. */
@@ -94,7 +101,7 @@ public final class WorkerProcess implements AutoCloseable {
     synchronized void startIfDied() throws IOException {
         if (!wanted || process.isAlive()) return;
         deaths++;
-        process.start(options);
+        start();
     }
 
     /** Returns how often the process died without a fault. */

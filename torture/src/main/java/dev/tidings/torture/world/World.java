@@ -52,6 +52,7 @@ public final class World implements AutoCloseable {
         QueueServer queues = switch (settings.transport()) {
             case RABBITMQ -> new Brokers(settings.nodes());
             case POSTGRES -> new QueueDatabase(logs);
+            case KAFKA -> new KafkaServers(settings);
         };
         return new World(settings, queues, new Databases(producers, consumers));
     }
@@ -76,6 +77,11 @@ public final class World implements AutoCloseable {
     /** Requires the transport PostgreSQL. */
     public QueueDatabase queueDatabase() {
         return (QueueDatabase) queues;
+    }
+
+    /** Requires the transport Kafka. */
+    public KafkaServers kafka() {
+        return (KafkaServers) queues;
     }
 
     public Databases databases() {
@@ -116,7 +122,7 @@ public final class World implements AutoCloseable {
         for (var settler : population.producers(settings)) producers.add(worker(settler, databases.producers()));
         for (var settler : population.consumers(settings)) consumers.add(worker(settler, databases.consumers()));
         for (var worker : workers()) worker.start();
-        await().atMost(Duration.ofMinutes(2))
+        await().atMost(Duration.ofMinutes(4))
                 .until(() -> queues.hasAllQueues(targets().all()));
         long created = System.nanoTime();
         await().atMost(Duration.ofMinutes(1))

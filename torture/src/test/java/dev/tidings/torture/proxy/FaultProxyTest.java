@@ -43,6 +43,19 @@ class FaultProxyTest {
     }
 
     @Test
+    void of_kafkas_responses_only_that_to_a_produce_is_a_confirm() {
+        byte[] produce = {0, 0, 0, 8, 0, 0, 0, 13, 0, 0, 0, 7};
+        byte[] fetch = {0, 0, 0, 8, 0, 1, 0, 13, 0, 0, 0, 7};
+        byte[] response = {0, 0, 0, 4, 0, 0, 0, 7};
+        byte[] earlierResponse = {0, 0, 0, 4, 0, 0, 0, 6};
+        var confirm = DroppableAnswer.CONFIRM.in(Protocol.KAFKA);
+
+        assertThat(confirm.is(response, produce)).isTrue();
+        assertThat(confirm.is(response, fetch)).isFalse();
+        assertThat(confirm.is(earlierResponse, produce)).isFalse();
+    }
+
+    @Test
     void swallowing_the_answer_to_a_commit_ends_the_connection() throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var proxy = new FaultProxy("test", server.getLocalPort(), Protocol.POSTGRES);
