@@ -49,6 +49,7 @@ class LostRecordsTest {
         it.deleteBefore(it.topic, 1);
 
         assertThat(it.operator.clearLost(it.queue).text()).contains("1 unread record of");
+        it.awaitTroubles();
         it.drain();
 
         assertThat(it.received).containsExactly("b", "c");
