@@ -24,7 +24,7 @@ public final class Place {
     }
 
     /**
-     * Returns a header. As text: {@code header:__TypeId__}.
+     * Returns a header. As text: {@code header:__TypeId__}. On Kafka, {@code header:kafka-key} is the record's key.
      *
      * @throws IllegalArgumentException unless the name is 1 to 255 visible ASCII characters
      */
@@ -46,12 +46,18 @@ public final class Place {
         return new Place("field:" + path);
     }
 
-    /** Returns the routing key. As text: {@code routing-key}. */
+    /**
+     * Returns the routing key. As text: {@code routing-key}. On Kafka, it is the topic, which stands for the one type that
+     * the subscription handles there.
+     */
     public static Place routingKey() {
         return ROUTING_KEY;
     }
 
-    /** Returns the property {@link MessageProperties#messageId}. As text: {@code message-id}. */
+    /**
+     * Returns the property {@link MessageProperties#messageId}. As text: {@code message-id}. On Kafka, it is the position
+     * of the record, so a message that is sent again has another one.
+     */
     public static Place messageId() {
         return MESSAGE_ID;
     }

@@ -2,16 +2,18 @@ package dev.tidings.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tidings.AttributeRules;
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -35,10 +37,24 @@ final class Records {
     private static final String TYPE = "tidings-type";
     private static final String APP = "tidings-app";
     private static final String TIME = "tidings-time";
-    private static final Set<String> OURS = Set.of(ROUTE, ID, CORRELATION_ID, REPLY_TO, TYPE, APP, TIME);
+
+    /** Of the value. It shows that a program has copied the headers to a record of its own, even on the same topic. */
+    private static final String CHECKSUM = "tidings-crc32c";
+
+    private static final Set<String> OURS = Set.of(
+            ROUTE,
+            CHECKSUM,
+            ID,
+            CORRELATION_ID,
+            REPLY_TO,
+            TYPE,
+            APP,
+            TIME,
+            Keys.TYPE,
+            ForeignRecords.KEY,
+            ForeignRecords.TOMBSTONE);
     private static final String ATTRIBUTE = "cloudEvents_";
     private static final String ATTRIBUTE_ON_KAFKA = "ce_";
-    private static final int LONGEST_KEY = 255;
 
     private Records() {}
 
@@ -48,12 +64,16 @@ final class Records {
         var properties = message.properties();
         var name = subject != null ? subject : properties.messageId();
         var key = name == null ? null : name.getBytes(UTF_8);
+        var keyType = message.exchange().isEmpty() ? null : properties.text(Keys.TYPE);
+        if (keyType != null && subject != null) key = Keys.numberOf(subject, keyType);
         int partition = key == null ? 0 : Utils.toPositive(Utils.murmur2(key)) % partitions;
+        if (keyType != null && subject == null) key = null; // the id is no number
         var record = new ProducerRecord<byte[], byte[]>(topic, partition, key, message.body());
         var headers = record.headers();
         properties
                 .headers()
                 .forEach((header, value) -> add(headers, renamed(header, ATTRIBUTE, ATTRIBUTE_ON_KAFKA), value));
+        headers.remove(Keys.TYPE);
         add(headers, CONTENT_TYPE, properties.contentType());
         add(headers, CONTENT_ENCODING, properties.contentEncoding());
         add(headers, ID, properties.messageId());
@@ -63,6 +83,7 @@ final class Records {
         add(headers, APP, properties.appId());
         var time = properties.timestamp();
         if (time != null) add(headers, TIME, Long.toString(time.toEpochMilli()));
+        headers.add(CHECKSUM, checksumOf(message.body()));
         add(headers, ROUTE, topic + " " + message.routingKey());
         return record;
     }
@@ -78,28 +99,49 @@ final class Records {
     /** Returns null for the record of another program. */
     static @Nullable String routingKey(ConsumerRecord<byte[], byte[]> record) {
         var header = record.headers().lastHeader(ROUTE);
-        if (header == null || header.value() == null) return null;
+        if (header == null || header.value() == null || hasCopiedHeaders(record)) return null;
         var route = new String(header.value(), UTF_8);
         int space = record.topic().length();
         return route.startsWith(record.topic()) && route.startsWith(" ", space) ? route.substring(space + 1) : null;
     }
 
+    private static boolean hasCopiedHeaders(ConsumerRecord<byte[], byte[]> record) {
+        var header = record.headers().lastHeader(CHECKSUM);
+        return header != null && (record.value() == null || !Arrays.equals(header.value(), checksumOf(record.value())));
+    }
+
+    private static byte[] checksumOf(byte[] value) {
+        var checksum = new CRC32C();
+        checksum.update(value);
+        return Long.toHexString(checksum.getValue()).getBytes(UTF_8);
+    }
+
     /** Takes any record. The last of several headers with one name counts. */
     static IncomingMessage incoming(
             ConsumerRecord<byte[], byte[]> record, String queue, String exchange, String topicId) {
-        var headers = new HashMap<String, Object>();
-        for (var header : record.headers())
-            if (header.value() != null)
-                headers.put(renamed(header.key(), ATTRIBUTE_ON_KAFKA, ATTRIBUTE), HeaderValues.read(header.value()));
         var body = record.value() == null ? new byte[0] : record.value();
         var routingKey = routingKey(record);
-        if (routingKey != null) return new IncomingMessage(queue, exchange, routingKey, own(headers), body);
-        var properties = foreign(record, headers, topicId);
-        return new IncomingMessage(queue, exchange, exchange.isEmpty() ? queue : exchange, properties, body);
+        if (routingKey != null)
+            return new IncomingMessage(queue, exchange, routingKey, own(headersOf(record, HeaderValues::read)), body);
+        var properties = foreign(record, topicId);
+        return new IncomingMessage(
+                queue, exchange, exchange.isEmpty() ? queue : exchange, properties, ConnectJson.value(body));
+    }
+
+    private static Map<String, Object> headersOf(
+            ConsumerRecord<byte[], byte[]> record, Function<byte[], Object> reader) {
+        var headers = new HashMap<String, Object>();
+        for (var header : record.headers()) {
+            var name = renamed(header.key(), ATTRIBUTE_ON_KAFKA, ATTRIBUTE);
+            if (header.value() == null) headers.remove(name);
+            else headers.put(name, reader.apply(header.value()));
+        }
+        return headers;
     }
 
     private static MessageProperties own(Map<String, Object> headers) {
         headers.remove(ROUTE);
+        headers.remove(CHECKSUM);
         return new MessageProperties(
                 take(headers, CONTENT_TYPE),
                 take(headers, CONTENT_ENCODING),
@@ -112,12 +154,15 @@ final class Records {
                 headers);
     }
 
-    private static MessageProperties foreign(
-            ConsumerRecord<byte[], byte[]> record, Map<String, Object> headers, String topicId) {
+    private static MessageProperties foreign(ConsumerRecord<byte[], byte[]> record, String topicId) {
+        var headers = headersOf(record, HeaderValues::textOrBytes);
+        if (hasCopiedHeaders(record)) removeCopiedAttributes(headers);
         headers.keySet().removeAll(OURS);
-        if (record.key() != null && record.key().length > 0) headers.put("kafka-key", textOf(record.key()));
-        if (record.value() == null) headers.put("kafka-tombstone", "true");
+        var key = record.key() == null ? null : Keys.subjectOf(record.key());
+        if (key != null) headers.put(ForeignRecords.KEY, key);
+        if (record.value() == null) headers.put(ForeignRecords.TOMBSTONE, "true");
         var id = topicId + ":" + record.partition() + ":" + record.offset();
+        headers.put(ForeignRecords.POSITION, id);
         var time = record.timestamp() < 0 ? null : Instant.ofEpochMilli(record.timestamp());
         return new MessageProperties(
                 take(headers, CONTENT_TYPE),
@@ -131,14 +176,11 @@ final class Records {
                 headers);
     }
 
-    /** Returns a text that can be a subject, the same for equal keys. */
-    private static String textOf(byte[] key) {
-        if (key.length <= LONGEST_KEY
-                && HeaderValues.textOrBytes(key) instanceof String text
-                && AttributeRules.isSubject(text)) return text;
-        return 2 * key.length <= LONGEST_KEY
-                ? HexFormat.of().formatHex(key)
-                : UUID.nameUUIDFromBytes(key).toString();
+    /** They would make the record a duplicate of its cause. With another id, they are the program's own. */
+    private static void removeCopiedAttributes(Map<String, Object> headers) {
+        headers.remove(CONTENT_TYPE);
+        if (Objects.equals(headers.get(ID), headers.get(ATTRIBUTE + "id")))
+            headers.keySet().removeIf(name -> name.startsWith(ATTRIBUTE));
     }
 
     private static @Nullable String take(Map<String, Object> headers, String name) {

@@ -15,6 +15,7 @@ import dev.tidings.internal.consumer.failure.RepeatedFailures;
 import dev.tidings.internal.consumer.failure.RetryingSink;
 import dev.tidings.internal.consumer.failure.StoreFailureSink;
 import dev.tidings.internal.consumer.intake.BareMessages;
+import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.LookAhead;
 import dev.tidings.internal.consumer.intake.MessageReader;
@@ -65,7 +66,8 @@ final class ConsumerFactory {
         // intake
         var bare = BareMessages.of(subscription, types, subscription.bareRules(), parts.format(), environment);
         var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
-        var reader = new MessageReader(parts.format(), types, parts.limits(), bare, raw);
+        var records = new ForeignRecords(subscription.isOrdered());
+        var reader = new MessageReader(parts.format(), types, parts.limits(), bare, raw, records);
         var returns = unhandled == null
                 ? null
                 : new ReturnReader(subscription, unhandled.returns(), reader, gates, environment);

@@ -136,6 +136,8 @@ public final class BareMessages {
             reportOtherType(incoming);
             return incoming;
         }
+        if (incoming.body().length == 0 && ForeignRecords.isOne(incoming))
+            throw new InvalidMessageException(Reason.MALFORMED, "the body is empty");
         var fields = format.fields(incoming, paths);
         if (fields.containsKey(SPEC_VERSION)) return incoming;
 
@@ -160,6 +162,7 @@ public final class BareMessages {
     }
 
     private void reportOtherType(IncomingMessage incoming) {
+        if (isTypeByTopic(incoming)) return;
         var claimed = BinaryHeaders.typeIn(incoming.properties());
         var value = claimed == null ? null : type.in(incoming, Map.of());
         var found = value == null ? null : handled.named(types.nameOf(value, incoming));
@@ -172,6 +175,10 @@ public final class BareMessages {
                     found.name());
     }
 
+    boolean isAlways() {
+        return isAlways;
+    }
+
     /** Returns the names under which a version without these types has stored their messages. */
     List<String> otherNames() {
         return types.values();
@@ -181,7 +188,12 @@ public final class BareMessages {
         return contentType != null && contentType.strip().regionMatches(true, 0, STRUCTURED, 0, STRUCTURED.length());
     }
 
+    private boolean isTypeByTopic(IncomingMessage incoming) {
+        return type.kind() == Kind.ROUTING_KEY && ForeignRecords.isOne(incoming);
+    }
+
     private String typeOf(IncomingMessage incoming, Map<String, String> fields) {
+        if (isTypeByTopic(incoming)) return types.nameOnTopic(Route.of(incoming));
         var value = type.in(incoming, fields);
         var name = value == null ? null : types.nameOf(value, incoming);
         if (name == null || name.length() > LONGEST_TYPE)
@@ -198,6 +210,8 @@ public final class BareMessages {
         var kept = claim == null ? null : claim.message().key();
         if (kept != null) return kept.id();
         var found = id == null ? null : id.in(incoming, fields);
+        // A topic also brings types that the rule for the id was not written for.
+        if (found == null && handled.named(name) == null) found = ForeignRecords.positionOf(incoming);
         if (found != null) return found;
         if (id != null && subscription.isOnce())
             throw invalid("the id of " + LogText.of(name) + " is missing: " + id + " has no text or whole number, so"
@@ -216,6 +230,7 @@ public final class BareMessages {
 
     private @Nullable String subjectOf(IncomingMessage incoming, Map<String, String> fields, String name) {
         var found = subject == null ? null : subject.in(incoming, fields);
+        if (found == null) found = ForeignRecords.keyOf(incoming);
         if (found == null && subscription.ordering() != Ordering.NONE && !hasMissedSubject.getAndSet(true))
             log.warn(
                     "message without a subject has no order, {} type={} subject-from={}; this is logged once",

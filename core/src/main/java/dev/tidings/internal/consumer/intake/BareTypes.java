@@ -5,6 +5,8 @@ import dev.tidings.internal.consumer.intake.Lookup.Kind;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.InvalidMessageException;
+import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.util.HashMap;
@@ -63,6 +65,26 @@ final class BareTypes {
                         && new KeyPattern(each.getKey().key()).matches(route.key()))
                 .toList();
         return matching.size() == 1 ? matching.getFirst().getValue() : value;
+    }
+
+    /**
+     * Returns the only type of a topic, for a record that has the topic instead of a routing key.
+     *
+     * @throws InvalidMessageException if the topic has several types
+     */
+    String nameOnTopic(Route route) {
+        var all = names.entrySet().stream()
+                .filter(each -> each.getKey().exchange().equals(route.exchange()))
+                .map(Map.Entry::getValue)
+                .filter(name -> !name.equals(ForeignRecords.TOMBSTONE_TYPE))
+                .sorted()
+                .toList();
+        if (all.size() > 1)
+            throw new InvalidMessageException(
+                    Reason.INVALID_ENVELOPE,
+                    "the record has no routing key, and its topic has the types " + all
+                            + ". Take the type from a header or a field, with typeFrom(…) or the property type-from");
+        return all.isEmpty() ? route.key() : all.getFirst();
     }
 
     /** Services often have copies of a class, each in its own package. */

@@ -110,6 +110,10 @@ public abstract sealed class InboundMessage {
         return translated != null;
     }
 
+    final void translateTo(IncomingMessage cloudEvent) {
+        translated = cloudEvent;
+    }
+
     @SuppressWarnings("ReferenceEquality") // a CloudEvent comes back as it is
     final void translateWith(BareMessages bare) {
         if (translated != null) return;

@@ -31,10 +31,11 @@ public final class MessageReader {
     private final Limits limits;
     private final @Nullable BareMessages bare;
     private final @Nullable RawMessages raw;
+    private final ForeignRecords records;
 
     /** @param types that have a handler */
     public MessageReader(MessageFormat format, MessageTypes types, Limits limits) {
-        this(format, types, limits, null, null);
+        this(format, types, limits, null, null, new ForeignRecords(false));
     }
 
     /**
@@ -46,7 +47,9 @@ public final class MessageReader {
             MessageTypes types,
             Limits limits,
             @Nullable BareMessages bare,
-            @Nullable RawMessages raw) {
+            @Nullable RawMessages raw,
+            ForeignRecords records) {
+        this.records = records;
         this.bare = bare;
         this.raw = raw;
         this.format = format;
@@ -67,11 +70,13 @@ public final class MessageReader {
     Content read(InboundMessage inbound) {
         try {
             var claim = inbound.claim();
-            if (bare != null) {
+            var tombstone = ForeignRecords.asTombstone(inbound.incoming(), bare != null && bare.isAlways());
+            if (tombstone != null) inbound.translateTo(tombstone);
+            else if (bare != null) {
                 requireSize(inbound.incoming().body().length);
                 inbound.translateWith(bare);
             }
-            var content = decode(inbound.withAttributes());
+            var content = records.completed(decode(inbound.withAttributes()), inbound);
             if (claim != null && content.message() != null) requireSame(claim, content.message(), inbound.isBare());
             return content;
         } catch (Throwable e) {
@@ -85,7 +90,8 @@ public final class MessageReader {
      * @param transaction gives the connection for the keys; null to take one from the pool
      */
     Message<?> readAgain(IncomingMessage incoming, @Nullable Supplier<Connection> transaction) {
-        return (transaction == null ? format : format.in(transaction)).decode(incoming, types);
+        var message = (transaction == null ? format : format.in(transaction)).decode(incoming, types);
+        return ForeignRecords.keyed(message, incoming);
     }
 
     /** A body that is too large is never parsed. */

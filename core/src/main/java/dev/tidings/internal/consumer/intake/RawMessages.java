@@ -34,13 +34,15 @@ public final class RawMessages {
 
     /**
      * Returns null if no pattern matches: another version of the application may have bound the queue for this message.
+     * The type of a foreign record stands for its routing key.
      *
      * @param envelope the message without its data
      * @throws dev.tidings.spi.InvalidMessageException if the data is malformed
      */
     @Nullable
     Message<RawData> read(IncomingMessage incoming, Message<?> envelope) {
-        var route = Route.of(incoming);
+        var given = Route.of(incoming);
+        var route = ForeignRecords.isOne(incoming) ? new Route(given.exchange(), envelope.type()) : given;
         if (patterns.stream().noneMatch(each -> each.matches(route.exchange(), route.key(), envelope.type())))
             return null;
         var data = new RawData(route.exchange(), route.key(), format.rawData(incoming));
