@@ -23,6 +23,8 @@ public final class AsyncApi {
     private static final String SCHEMAS = "#/components/schemas/";
 
     private static final String RABBITMQ = "rabbitmq";
+    private static final String KAFKA = "kafka";
+    private static final String KEY_TYPE = "kafka-key-type";
 
     private AsyncApi() {}
 
@@ -62,7 +64,8 @@ public final class AsyncApi {
     /**
      * Describes the messages that a service sends and receives through a broker.
      *
-     * @param system as {@code Broker.system()}. Only {@code rabbitmq}, the default, adds AMQP bindings
+     * @param system as {@code Broker.system()}. {@code rabbitmq}, the default, adds AMQP bindings. With {@code kafka},
+     *     the address of a channel is its topic
      */
     public static String document(
             String title, String version, Collection<Contract> sent, Collection<Contract> received, String system) {
@@ -79,7 +82,7 @@ public final class AsyncApi {
         for (var contract :
                 Stream.concat(sent.stream(), received.stream()).distinct().toList()) {
             channels.set(contract.type(), channel(contract, system));
-            messages.set(contract.type(), message(contract));
+            messages.set(contract.type(), message(contract, system));
             if (!BinaryForm.headersOf(contract).isObject())
                 schemas.set(className(contract) + "Message", envelope(contract));
             addSchemas(schemas, contract);
@@ -91,6 +94,7 @@ public final class AsyncApi {
     private static ObjectNode channel(Contract contract, String system) {
         var channel = JSON.createObjectNode();
         if (contract.kind().equals("reply")) channel.putNull("address");
+        else if (system.equals(KAFKA)) putTopic(channel, contract);
         else channel.put("address", contract.routingKey());
         channel.putObject("messages")
                 .putObject(contract.type())
@@ -105,30 +109,48 @@ public final class AsyncApi {
         return channel;
     }
 
+    private static void putTopic(ObjectNode channel, Contract contract) {
+        boolean isToQueue = contract.exchange().isEmpty();
+        channel.put("address", isToQueue ? "{prefix}.queue." + contract.routingKey() : contract.exchange());
+        if (isToQueue) channel.putObject("parameters").putObject("prefix").put("default", "tidings");
+    }
+
     private static ObjectNode operation(String action, Contract contract) {
         var operation = JSON.createObjectNode().put("action", action);
         operation.putObject("channel").put("$ref", "#/channels/" + contract.type());
         return operation;
     }
 
-    private static ObjectNode message(Contract contract) {
+    private static ObjectNode message(Contract contract, String system) {
         var message = JSON.createObjectNode().put("name", contract.type()).put("title", contract.type());
         boolean isBinary = BinaryForm.headersOf(contract).isObject();
-        if (isBinary) message.put("contentType", "application/json").set("headers", headers(contract));
+        if (isBinary) message.put("contentType", "application/json").set("headers", headers(contract, system));
+        if (system.equals(KAFKA)) message.putObject("bindings").putObject(KAFKA).set("key", key(contract));
         message.putObject("payload").put("$ref", SCHEMAS + className(contract) + (isBinary ? "" : "Message"));
         return message;
     }
 
-    private static ObjectNode headers(Contract contract) {
+    private static ObjectNode key(Contract contract) {
+        var key = JSON.createObjectNode();
+        return switch (BinaryForm.headersOf(contract).path(KEY_TYPE).asString("")) {
+            case "long" -> key.put("type", "integer").put("format", "int64");
+            case "int" -> key.put("type", "integer").put("format", "int32");
+            default -> key.put("type", "string");
+        };
+    }
+
+    private static ObjectNode headers(Contract contract, String system) {
+        var prefix = system.equals(KAFKA) ? "ce_" : "cloudEvents_";
         var schema = JSON.createObjectNode().put("type", "object");
         var headers = schema.putObject("properties");
-        headers.putObject("cloudEvents_specversion").put("const", "1.0");
-        headers.putObject("cloudEvents_id").put("type", "string");
-        headers.putObject("cloudEvents_source").put("type", "string").put("format", "uri-reference");
-        headers.putObject("cloudEvents_type").put("const", contract.type());
-        headers.putObject("cloudEvents_time").put("type", "string").put("format", "date-time");
+        headers.putObject(prefix + "specversion").put("const", "1.0");
+        headers.putObject(prefix + "id").put("type", "string");
+        headers.putObject(prefix + "source").put("type", "string").put("format", "uri-reference");
+        headers.putObject(prefix + "type").put("const", contract.type());
+        headers.putObject(prefix + "time").put("type", "string").put("format", "date-time");
         for (var declared : BinaryForm.headersOf(contract).properties())
             headers.putObject(declared.getKey()).set("const", declared.getValue());
+        if (system.equals(KAFKA)) headers.remove(KEY_TYPE);
         return schema;
     }
 

@@ -29,8 +29,11 @@ class AsyncApiTest {
     record OrderPlaced(@Subject String order, List<Line> lines) {}
 
     @CommandType("order.cancel")
-    @BinaryMode(headers = "__TypeId__=com.acme.CancelOrder")
+    @BinaryMode(headers = {"__TypeId__=com.acme.CancelOrder", "kafka-key-type=long"})
     record CancelOrder(@Subject String order) implements Command<Cancelled> {}
+
+    @EventType(value = "order.noted", exchange = "", routingKey = "notes")
+    record Noted(String order) {}
 
     @ReplyType("order.cancelled")
     record Cancelled(String order) {}
@@ -38,7 +41,7 @@ class AsyncApiTest {
     @Test
     void the_document_fits_the_published_schema(@TempDir Path directory) throws IOException {
         var contracts = ContractFolder.at(directory);
-        contracts.accept(CloudEventsJson.format(), OrderPlaced.class, CancelOrder.class, Cancelled.class);
+        contracts.accept(CloudEventsJson.format(), OrderPlaced.class, CancelOrder.class, Cancelled.class, Noted.class);
         try (var published = requireNonNull(getClass().getResourceAsStream("/asyncapi-3.0.0.json"))) {
             var schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
                     .getSchema(new String(published.readAllBytes(), StandardCharsets.UTF_8));
@@ -46,6 +49,8 @@ class AsyncApiTest {
             var document = AsyncApi.document("order-service", "1.0.0", contracts.latest());
 
             assertThat(schema.validate(document, InputFormat.JSON)).as(document).isEmpty();
+            var onKafka = AsyncApi.document("order-service", "1.0.0", contracts.latest(), "kafka");
+            assertThat(schema.validate(onKafka, InputFormat.JSON)).as(onKafka).isEmpty();
             var root = JsonMapper.shared().readTree(document);
             assertThat(root.at("/components/schemas").propertyNames())
                     .contains("OrderPlaced", "OrderPlaced_Line", "OrderPlacedMessage");
@@ -56,6 +61,24 @@ class AsyncApiTest {
                             .as(reference)
                             .isFalse());
         }
+    }
+
+    @Test
+    void on_kafka_it_names_topics_keys_and_the_headers_of_that_binding(@TempDir Path directory) {
+        var contracts = ContractFolder.at(directory);
+        contracts.accept(CloudEventsJson.format(), OrderPlaced.class, CancelOrder.class, Cancelled.class, Noted.class);
+
+        var document = AsyncApi.document("orders", "1", contracts.latest(), "kafka");
+
+        assertThat(document).contains("ce_type", "__TypeId__").doesNotContain("amqp", "cloudEvents_", "kafka-key-type");
+        var root = JsonMapper.shared().readTree(document);
+        assertThat(root.at("/channels/order.placed/address").asString()).isEqualTo("order.events");
+        assertThat(root.at("/channels/order.noted/address").asString()).isEqualTo("{prefix}.queue.notes");
+        var messages = root.at("/components/messages");
+        assertThat(messages.at("/order.placed/bindings/kafka/key/type").asString())
+                .isEqualTo("string");
+        assertThat(messages.at("/order.cancel/bindings/kafka/key/format").asString())
+                .isEqualTo("int64");
     }
 
     @Test
