@@ -54,6 +54,21 @@
       <groupId>org.springframework.amqp</groupId>
       <artifactId>spring-rabbit</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Only its annotation, without Kafka's server. -->
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka-test</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The compiler looks for the annotations of PostgreSQL's driver. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
@@ -72,6 +87,7 @@
         <module>plain-java</module>
         <module>spring-jpa</module>
         <module>beside-spring-amqp</module>
+        <module>beside-spring-kafka</module>
         <module>own-classes</module>
         <module>modules</module>
         <module>saga</module>

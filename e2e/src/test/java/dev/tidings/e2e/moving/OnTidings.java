@@ -4,6 +4,7 @@ import dev.tidings.BinaryMode;
 import dev.tidings.EventType;
 import dev.tidings.Publisher;
 import dev.tidings.Tidings;
+import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.spring.Subscribe;
 import java.math.BigDecimal;
@@ -36,25 +37,43 @@ final class OnTidings {
             case "orders" -> WithOwnClasses.Orders.class;
             default -> Billing.class;
         };
-        return new SpringApplicationBuilder(Application.class, handlers)
+        return application(service, database, books)
+                .sources(handlers)
+                .run(
+                        "--spring.config.location=classpath:moving/" + service + ".yaml",
+                        "--tidings.scan-packages="
+                                + (service.equals("orders") ? "com.acme" : OnTidings.class.getPackageName()),
+                        "--tidings.broker.uri=" + broker);
+    }
+
+    static ConfigurableApplicationContext startOnKafka(
+            EmbeddedDatabase database, Function<JdbcClient, Books> books, Class<?>... beans) {
+        return application("orders", database, books)
+                .sources(beans)
+                .run(
+                        "--spring.config.location=classpath:moving/orders-on-kafka.yaml",
+                        "--tidings.scan-packages=com.acme",
+                        "--tidings.subscriptions.orders.retry.initial=50ms",
+                        "--spring.kafka.bootstrap-servers=" + SharedKafka.servers());
+    }
+
+    private static SpringApplicationBuilder application(
+            String service, EmbeddedDatabase database, Function<JdbcClient, Books> books) {
+        return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .initializers((GenericApplicationContext context) ->
                         context.registerBean(Books.class, () -> books.apply(context.getBean(JdbcClient.class))))
-                .run(
-                        "--spring.config.location=classpath:moving/" + service + ".yaml",
-                        "--spring.application.name=" + service,
-                        "--management.otlp.metrics.export.enabled=false",
-                        "--management.tracing.export.enabled=false",
-                        "--management.logging.export.enabled=false",
-                        "--spring.flyway.enabled=false",
-                        "--spring.datasource.url=" + database.jdbcUrl(),
-                        "--spring.datasource.username=" + database.user(),
-                        "--spring.datasource.password=" + database.password(),
-                        "--tidings.scan-packages="
-                                + (service.equals("orders") ? "com.acme" : OnTidings.class.getPackageName()),
-                        "--tidings.broker.uri=" + broker,
-                        "--tidings.store.schema=" + service);
+                .properties(
+                        "spring.application.name=" + service,
+                        "management.otlp.metrics.export.enabled=false",
+                        "management.tracing.export.enabled=false",
+                        "management.logging.export.enabled=false",
+                        "spring.flyway.enabled=false",
+                        "spring.datasource.url=" + database.jdbcUrl(),
+                        "spring.datasource.username=" + database.user(),
+                        "spring.datasource.password=" + database.password(),
+                        "tidings.store.schema=" + service);
     }
 
     @EnableAutoConfiguration
