@@ -29,8 +29,7 @@ class KafkaBrokerConfiguration {
         return KafkaSettings.builder(properties, context).build();
     }
 
-    /** Call this before {@link KafkaSettings}, which needs the adapter. */
-    static void requireAdapter(ApplicationContext context) {
+    private static void requireAdapter(ApplicationContext context) {
         if (!ClassUtils.isPresent("dev.tidings.kafka.KafkaBroker", context.getClassLoader()))
             throw new InvalidPropertyException(
                     "tidings.broker.type",

@@ -41,7 +41,9 @@ record KafkaSettings(Map<String, Object> producer, Map<String, Object> consumer,
         }
         settings.share(SERVERS, SERVERS);
         settings.requireOneCluster();
-        settings.share(PROTOCOL, "(security|ssl|sasl)\\..*");
+        settings.share(PROTOCOL, PROTOCOL);
+        settings.share("sasl.jaas.config", "sasl.");
+        settings.share("ssl.", "ssl.");
         return settings;
     }
 
@@ -50,20 +52,24 @@ record KafkaSettings(Map<String, Object> producer, Map<String, Object> consumer,
     }
 
     /**
-     * Gives a client without the key the matching properties of the first client with it. Many applications configure
-     * only their producer or their consumer, but Tidings always needs all three clients.
+     * Copies a group of properties from the first client that has the marker to each client that lacks it. Many
+     * applications configure only their producer or their consumer, but Tidings always needs all three clients.
+     *
+     * @param marker a prefix of names, as is {@code group}
      */
-    private void share(String key, String pattern) {
-        var source = clients().stream()
-                .filter(each -> each.containsKey(key))
-                .findFirst()
-                .orElse(Map.of());
+    private void share(String marker, String group) {
+        var source =
+                clients().stream().filter(each -> has(each, marker)).findFirst().orElse(Map.of());
         for (var client : clients()) {
-            if (client.containsKey(key)) continue;
+            if (has(client, marker)) continue;
             source.forEach((name, value) -> {
-                if (name.matches(pattern)) client.putIfAbsent(name, value);
+                if (name.startsWith(group)) client.putIfAbsent(name, value);
             });
         }
+    }
+
+    private static boolean has(Map<String, Object> client, String prefix) {
+        return client.keySet().stream().anyMatch(name -> name.startsWith(prefix));
     }
 
     private void requireOneCluster() {

@@ -60,6 +60,13 @@ class ContextTest {
                 .run(context -> assertThat(context).hasNotFailed());
     }
 
+    @Test
+    void a_slice_of_an_application_on_kafka_needs_no_server() {
+        withoutDatabase
+                .withPropertyValues("tidings.broker.type=kafka")
+                .run(context -> assertThat(context).hasSingleBean(TestMessages.class));
+    }
+
     public static class Chime {
         public int times;
     }
