@@ -66,20 +66,21 @@ final class ClientSettings {
         producer.putIfAbsent("linger.ms", 0); // the messages of a subject wait for each other's confirms
         producer.putIfAbsent("max.request.size", LARGEST_RECORD);
         producer.putIfAbsent("max.block.ms", PATIENCE.toMillis());
-        producer.putIfAbsent("delivery.timeout.ms", 2 * numberOf("request.timeout.ms") + numberOf("linger.ms"));
-        producer.replace("acks", "-1", "all");
+        producer.putIfAbsent(
+                "delivery.timeout.ms", 2 * numberOf(producer, "request.timeout.ms") + numberOf(producer, "linger.ms"));
+        if (textOf(producer.get("acks")).equals("-1")) producer.put("acks", "all");
         override(producer, "acks", "all", "a confirmed message could be lost");
         override(producer, "enable.idempotence", "true", "a retry could change the order");
         override(producer, "retries", null, "delivery.timeout.ms limits them");
         override(producer, "transactional.id", null, "the database's transaction decides");
         override(producer, "partitioner.class", null, "the subject alone chooses the partition");
         var inFlight = "max.in.flight.requests.per.connection";
-        if (numberOf(inFlight) > 5) override(producer, inFlight, "5", "a retry could change the order");
+        if (numberOf(producer, inFlight) > 5) override(producer, inFlight, "5", "a retry could change the order");
     }
 
-    private int numberOf(String property) {
+    private static int numberOf(Map<String, Object> properties, String property) {
         try {
-            return Integer.parseInt(textOf(producer.getOrDefault(property, 0)));
+            return Integer.parseInt(textOf(properties.getOrDefault(property, 0)));
         } catch (NumberFormatException e) {
             throw new ConfigurationException("The Kafka property " + property + " must be a whole number.", e);
         }
@@ -87,6 +88,9 @@ final class ClientSettings {
 
     private void completeConsumer() {
         consumer.putIfAbsent("fetch.max.bytes", 2 << 20);
+        int fetchWait = numberOf(consumer, "fetch.max.wait.ms");
+        if (fetchWait >= numberOf(consumer, "request.timeout.ms")) // each fetch of an idle topic would time out
+        consumer.put("request.timeout.ms", fetchWait + (int) PATIENCE.toMillis());
         // While a poll leaves records behind, the client waits for the empty partitions only (KAFKA-10518).
         consumer.put("max.poll.records", 10_000);
         consumer.put("auto.offset.reset", "none");
