@@ -54,6 +54,11 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.flywaydb</groupId>
         <artifactId>flyway-core</artifactId>
         <version>${flyway.version}</version>
@@ -109,6 +114,11 @@
     </dependency>
 
     <!-- The services. -->
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-resilience4j</artifactId>
@@ -175,6 +185,11 @@
     </dependency>
 
     <!-- The demo. -->
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka-server</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-embedded</artifactId>

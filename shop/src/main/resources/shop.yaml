@@ -45,6 +45,7 @@ logging:
     dev.tidings.spring: info
     # The client already gets an answer.
     org.springframework.web.servlet.PageNotFound: error
+    org.apache.kafka: warn # each client would list all its settings
     org.springdoc: warn
     org.springdoc.core.events: error
     # StartFailures explains a failed start in one sentence.

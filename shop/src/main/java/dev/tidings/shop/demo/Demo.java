@@ -72,10 +72,14 @@ public final class Demo implements AutoCloseable {
         startServers(progress);
         FormerTransport.requireSame(settings, database);
         if (settings.transport() == Transport.POSTGRES) queues(); // creates the schema that FormerTransport looks for
+        if (settings.transport() == Transport.KAFKA) FormerTransport.markKafka(database);
         startServices(progress);
         var printer = linkPrinter;
         if (printer != null)
-            begin(Part.CONSOLE, progress, () -> DemoConsole.start(portOf(Part.CONSOLE), database, broker, printer));
+            begin(
+                    Part.CONSOLE,
+                    progress,
+                    () -> DemoConsole.start(portOf(Part.CONSOLE), database, broker, settings.kafka(), printer));
         var observer = this.observer;
         if (observer != null) begin(Part.PROMETHEUS, progress, () -> observe(observer));
     }
@@ -86,6 +90,7 @@ public final class Demo implements AutoCloseable {
         var realDatabase = settings.database();
         if (realDatabase == null) servers.begin(Part.DATABASE, former -> embeddedDatabase());
         if (settings.embedsBroker()) servers.begin(Part.BROKER, former -> embeddedBroker());
+        if (settings.kafka() != null) servers.begin(Part.KAFKA, former -> DemoKafka.start(settings));
         servers.begin(Part.SMTP, former -> Mailbox.start(portOf(Part.SMTP)));
         servers.begin(Part.GATEWAY, former -> PaymentGateway.start(portOf(Part.GATEWAY)));
         servers.finish(this::keep);
@@ -180,7 +185,7 @@ public final class Demo implements AutoCloseable {
     /** Connects at the first call. */
     synchronized QueueClient queues() {
         requireOpen();
-        if (queues == null) queues = keep("queue client", QueueClient.open(broker, database));
+        if (queues == null) queues = keep("queue client", QueueClient.open(broker, settings.kafka(), database));
         return queues;
     }
 
@@ -207,6 +212,7 @@ public final class Demo implements AutoCloseable {
         requireOpen();
         var variables = new TreeMap<String, String>();
         if (settings.embedsBroker()) variables.put("TIDINGS_BROKER_URI", broker().toString());
+        if (settings.kafka() != null) variables.put("TIDINGS_BROKER_KAFKA_SERVERS", settings.kafka());
         if (settings.database() == null) {
             variables.put("TIDINGS_DATABASE_URL", database.jdbcUrl());
             variables.put("TIDINGS_DATABASE_USER", database.user());
@@ -297,6 +303,7 @@ public final class Demo implements AutoCloseable {
         properties.put("server.address", "127.0.0.1");
         properties.put("tidings.broker.type", settings.transport().toString());
         if (broker != null) properties.put("tidings.broker.uri", broker.toString());
+        if (settings.kafka() != null) properties.put("spring.kafka.bootstrap-servers", settings.kafka());
         properties.put("tidings.database.url", database.jdbcUrl());
         properties.put("tidings.database.user", database.user());
         properties.put("tidings.database.password", database.password());
@@ -330,6 +337,7 @@ public final class Demo implements AutoCloseable {
     private boolean isNeeded(Part part) {
         return switch (part) {
             case BROKER -> settings.embedsBroker();
+            case KAFKA, KAFKA_CONTROLLER -> settings.kafka() != null;
             case DATABASE ->
                 settings.database() == null && !DemoState.of(settings).hasOrphanedDatabase();
             case CONSOLE -> linkPrinter != null;
@@ -367,6 +375,7 @@ public final class Demo implements AutoCloseable {
 
     /** Shows the password of the embedded broker only. */
     private Listener transport() {
+        if (settings.kafka() != null) return new Listener("Kafka", settings.kafka(), "one node, without a login");
         if (broker == null)
             return new Listener("queues", "schema " + PostgresBroker.DEFAULT_SCHEMA, "in the database; no broker");
         if (settings.embedsBroker()) return new Listener("broker", broker.toString(), "embedded");

@@ -83,15 +83,15 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--directory",
             paramLabel = "<path>",
             description = "Data directory of the embedded parts; default .tidings/demo in the repository, and"
-                    + " .tidings/demo-postgres with --transport postgres.")
+                    + " .tidings/demo-postgres or .tidings/demo-kafka on those transports.")
     private @Nullable Path directory;
 
     @Option(
             names = "--transport",
             paramLabel = "<name>",
             defaultValue = "${env:TIDINGS_BROKER_TYPE:-rabbitmq}",
-            description = "Place of the queues: rabbitmq for an AMQP broker, or postgres for the database, without a"
-                    + " broker; default ${DEFAULT-VALUE}.")
+            description = "Place of the queues: rabbitmq for an AMQP broker, postgres for the database, or kafka for"
+                    + " a node of Kafka, which is downloaded once; default ${DEFAULT-VALUE}.")
     private Transport transport = Transport.RABBITMQ;
 
     @Override
@@ -104,6 +104,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (consolePort < 0 || consolePort > HIGHEST_PORT)
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--console-port must be a number from 0 to " + HIGHEST_PORT + ".");
+        if (transport == Transport.KAFKA) DemoKafka.refuseAnotherCluster(System.getenv());
         var settings = DemoSettings.of(directory().toAbsolutePath().normalize(), System.getenv())
                 .on(transport)
                 .withPort(Part.CONSOLE, consolePort);
@@ -114,7 +115,7 @@ public final class DemoCommand implements Callable<Integer> {
     /** Each transport has its own default, because waiting messages do not move between them. */
     private Path directory() {
         if (directory != null) return directory;
-        return CHECKOUT.resolve(transport == Transport.POSTGRES ? ".tidings/demo-postgres" : ".tidings/demo");
+        return CHECKOUT.resolve(transport == Transport.RABBITMQ ? ".tidings/demo" : ".tidings/demo-" + transport);
     }
 
     /** Runs until a signal ends the process; a shutdown hook then stops the parts. */

@@ -18,13 +18,16 @@ final class DemoConsole implements AutoCloseable {
     }
 
     /**
-     * @param broker null if the queues are in the database
+     * @param broker null unless the transport is RabbitMQ
+     * @param kafka null unless the transport is Kafka
      * @param printer shows the link that somebody asks for on the login page
      */
-    static DemoConsole start(int port, DatabaseAccess database, @Nullable URI broker, Consumer<URI> printer) {
+    static DemoConsole start(
+            int port, DatabaseAccess database, @Nullable URI broker, @Nullable String kafka, Consumer<URI> printer) {
         try {
             var services = Services.builder().database(database.jdbcUrl(), database.user(), database.password());
             if (broker != null) services.broker(broker.toString());
+            if (kafka != null) services.kafka(kafka);
             return new DemoConsole(StandaloneConsole.on(services.build())
                     .port(port)
                     .printLinks(printer)

@@ -24,8 +24,8 @@ public record DemoSettings(
         Transport transport) {
 
     public DemoSettings {
-        if (transport == Transport.POSTGRES && broker != null)
-            throw new DemoException("TIDINGS_BROKER_URI is set, but the transport postgres uses no broker."
+        if (transport != Transport.RABBITMQ && broker != null)
+            throw new DemoException("TIDINGS_BROKER_URI is set, but the transport " + transport + " does not use it."
                     + " Unset the variable, or start with --transport rabbitmq.");
     }
 
@@ -62,6 +62,12 @@ public record DemoSettings(
 
     boolean embedsBroker() {
         return transport == Transport.RABBITMQ && broker == null;
+    }
+
+    /** Returns the address of the demo's Kafka, or null on another transport. */
+    @Nullable
+    String kafka() {
+        return transport == Transport.KAFKA ? "127.0.0.1:" + ports.of(Part.KAFKA) : null;
     }
 
     boolean isOnRealParts() {

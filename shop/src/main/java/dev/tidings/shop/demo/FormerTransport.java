@@ -10,7 +10,8 @@ final class FormerTransport {
 
     /** The demo creates the queues' schema before those of the services, so an interrupted start is read correctly. */
     private static final String SCHEMAS =
-            "select to_regnamespace(?) is not null, to_regnamespace('order_service') is not null";
+            "select to_regnamespace(?) is not null, to_regnamespace('order_service') is not null,"
+                    + " to_regnamespace('demo_on_kafka') is not null";
 
     private FormerTransport() {}
 
@@ -28,6 +29,16 @@ final class FormerTransport {
                                 : "or choose another database."));
     }
 
+    /** Creates an empty schema as a mark, because Kafka leaves no other trace in the database. */
+    static void markKafka(DatabaseAccess database) {
+        try (var connection = DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+                var statement = connection.createStatement()) {
+            statement.execute("create schema if not exists demo_on_kafka");
+        } catch (SQLException e) {
+            throw new DemoException("The demo cannot create a schema in " + database + ": " + e.getMessage(), e);
+        }
+    }
+
     /** Returns null for a new database. */
     private static @Nullable Transport of(DatabaseAccess database) {
         try (var connection = DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
@@ -36,6 +47,7 @@ final class FormerTransport {
             try (var row = statement.executeQuery()) {
                 row.next();
                 if (row.getBoolean(1)) return Transport.POSTGRES;
+                if (row.getBoolean(3)) return Transport.KAFKA;
                 return row.getBoolean(2) ? Transport.RABBITMQ : null;
             }
         } catch (SQLException e) {

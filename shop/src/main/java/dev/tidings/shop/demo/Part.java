@@ -13,7 +13,9 @@ public enum Part {
     DATABASE("PostgreSQL", 5433),
     BROKER("broker", 5673),
     PROMETHEUS("Prometheus", 3090),
-    ALERTMANAGER("Alertmanager", 3093);
+    ALERTMANAGER("Alertmanager", 3093),
+    KAFKA("Kafka", 3092),
+    KAFKA_CONTROLLER("Kafka's controller", 3091);
 
     private final String label;
     private final int documentedPort;

@@ -29,6 +29,7 @@ final class PartWatch implements AutoCloseable {
     private static final List<Part> WATCHED = List.of(
             Part.DATABASE,
             Part.BROKER,
+            Part.KAFKA,
             Part.SMTP,
             Part.GATEWAY,
             Part.USERS,
@@ -80,6 +81,9 @@ final class PartWatch implements AutoCloseable {
             switch (part) {
                 case DATABASE -> askDatabase();
                 case BROKER -> askBroker();
+                case KAFKA -> {
+                    if (settings.kafka() != null) askPort(part);
+                }
                 default -> askPort(part);
             }
             return true;
@@ -103,7 +107,7 @@ final class PartWatch implements AutoCloseable {
     }
 
     private void askBroker() throws IOException, TimeoutException {
-        if (brokerAddress == null) return; // the queues are in the database
+        if (brokerAddress == null) return; // another transport
         var kept = broker;
         if (kept != null && kept.isOpen()) return;
         var factory = brokerAddress.configure(new ConnectionFactory());
@@ -136,7 +140,7 @@ final class PartWatch implements AutoCloseable {
     private static String effectOf(Part part) {
         return switch (part) {
             case DATABASE -> "Requests get 503, and messages wait in their queues.";
-            case BROKER -> "Events wait in the outboxes.";
+            case BROKER, KAFKA -> "Events wait in the outboxes.";
             case SMTP -> "Mails wait.";
             case GATEWAY -> "Payments wait.";
             default -> "Its messages wait.";

@@ -1,6 +1,7 @@
 package dev.tidings.shop.demo;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spi.Broker;
@@ -25,13 +26,11 @@ record QueueClient(Broker broker, @Nullable HikariDataSource pool) implements Au
     /**
      * Connects, and declares the exchanges.
      *
-     * @param broker null if the queues are in the database
+     * @param broker null unless the transport is RabbitMQ
+     * @param kafka null unless the transport is Kafka
      */
-    static QueueClient open(@Nullable URI broker, DatabaseAccess database) {
-        var client = broker == null
-                ? in(database)
-                : new QueueClient(
-                        RabbitBroker.builder(broker).connectionName(NAME).build(), null);
+    static QueueClient open(@Nullable URI broker, @Nullable String kafka, DatabaseAccess database) {
+        var client = of(broker, kafka, database);
         try {
             client.broker.start();
             client.await(
@@ -42,6 +41,12 @@ record QueueClient(Broker broker, @Nullable HikariDataSource pool) implements Au
             client.close();
             throw e;
         }
+    }
+
+    private static QueueClient of(@Nullable URI broker, @Nullable String kafka, DatabaseAccess database) {
+        if (kafka != null) return new QueueClient(KafkaBroker.of(kafka, NAME), null);
+        if (broker == null) return in(database);
+        return new QueueClient(RabbitBroker.builder(broker).connectionName(NAME).build(), null);
     }
 
     private static QueueClient in(DatabaseAccess database) {

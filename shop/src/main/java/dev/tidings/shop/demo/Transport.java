@@ -7,7 +7,9 @@ public enum Transport {
     /** An AMQP broker, embedded or real. */
     RABBITMQ,
     /** Tables in the database of the services. */
-    POSTGRES;
+    POSTGRES,
+    /** One node of Apache Kafka, in a process of its own. */
+    KAFKA;
 
     /** Returns the value of {@code --transport} and of {@code tidings.broker.type}. */
     @Override

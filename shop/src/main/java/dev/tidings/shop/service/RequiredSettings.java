@@ -10,6 +10,7 @@ import org.springframework.context.ApplicationListener;
 final class RequiredSettings implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
     private static final String BROKER_URI = "tidings.broker.uri";
+    private static final String KAFKA_SERVERS = "spring.kafka.bootstrap-servers";
 
     /**
      * Property → environment variable with an example. There are no defaults, because a published password is not
@@ -20,7 +21,8 @@ final class RequiredSettings implements ApplicationListener<ApplicationEnvironme
     static {
         REQUIRED.put(
                 BROKER_URI,
-                "TIDINGS_BROKER_URI, such as amqp://user:password@127.0.0.1:5672, or else TIDINGS_BROKER_TYPE=postgres");
+                "TIDINGS_BROKER_URI, such as amqp://user:password@127.0.0.1:5672, or else TIDINGS_BROKER_TYPE=postgres or kafka");
+        REQUIRED.put(KAFKA_SERVERS, "SPRING_KAFKA_BOOTSTRAP_SERVERS, such as 127.0.0.1:9092");
         REQUIRED.put("tidings.database.url", "TIDINGS_DATABASE_URL, such as jdbc:postgresql://127.0.0.1:5432/shop");
         REQUIRED.put("tidings.database.user", "TIDINGS_DATABASE_USER, the role that owns the service's schema");
         REQUIRED.put("tidings.database.password", "TIDINGS_DATABASE_PASSWORD, that role's password");
@@ -29,12 +31,15 @@ final class RequiredSettings implements ApplicationListener<ApplicationEnvironme
     @Override
     public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
         var environment = event.getEnvironment();
-        boolean needsBroker = !"postgres".equalsIgnoreCase(environment.getProperty("tidings.broker.type"));
+        var type = environment.getProperty("tidings.broker.type", "rabbitmq");
+        boolean needsKafka = type.equalsIgnoreCase("kafka");
+        boolean needsBroker = !needsKafka && !type.equalsIgnoreCase("postgres");
         if (!needsBroker && !isMissing(BROKER_URI, environment.getProperty(BROKER_URI)))
-            throw new ServiceStartException(
-                    "TIDINGS_BROKER_URI is set, but TIDINGS_BROKER_TYPE=postgres uses no broker. Unset one of the two.");
+            throw new ServiceStartException("TIDINGS_BROKER_URI is set, but TIDINGS_BROKER_TYPE=" + type
+                    + " does not use it. Unset one of the two.");
         var missing = REQUIRED.entrySet().stream()
                 .filter(setting -> needsBroker || !setting.getKey().equals(BROKER_URI))
+                .filter(setting -> needsKafka || !setting.getKey().equals(KAFKA_SERVERS))
                 .filter(setting -> isMissing(setting.getKey(), environment.getProperty(setting.getKey())))
                 .map(Map.Entry::getValue)
                 .toList();

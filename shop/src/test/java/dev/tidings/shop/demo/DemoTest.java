@@ -85,7 +85,7 @@ class DemoTest {
     void the_console_shows_all_services_and_prints_a_new_link_on_request(World world) throws Exception {
         var printed = new CopyOnWriteArrayList<URI>();
         try (var console =
-                DemoConsole.start(0, world.demo().database(), world.demo().broker(), printed::add)) {
+                DemoConsole.start(0, world.demo().database(), world.demo().broker(), null, printed::add)) {
             var root = console.loginLink().resolve("/");
             assertThat(Http.get(root).status()).isEqualTo(401);
 

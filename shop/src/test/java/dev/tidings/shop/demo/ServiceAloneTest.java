@@ -99,6 +99,14 @@ class ServiceAloneTest {
                 .hasMessageContainingAll("TIDINGS_BROKER_URI is set", "TIDINGS_BROKER_TYPE");
     }
 
+    @Test
+    void a_service_on_kafka_asks_for_its_servers() {
+        assertThatThrownBy(() -> UserService.SERVICE.start(Map.of("tidings.broker.type", "kafka")))
+                .isInstanceOf(ServiceStartException.class)
+                .hasMessageContaining("SPRING_KAFKA_BOOTSTRAP_SERVERS")
+                .hasMessageNotContaining("TIDINGS_BROKER_URI");
+    }
+
     private static void goAway(AutoCloseable part) throws Exception {
         part.close();
     }

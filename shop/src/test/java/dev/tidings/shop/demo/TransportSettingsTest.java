@@ -20,6 +20,14 @@ class TransportSettingsTest {
     }
 
     @Test
+    void the_demo_refuses_another_kafka() {
+        assertThatThrownBy(
+                        () -> DemoKafka.refuseAnotherCluster(Map.of("SPRING_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:1")))
+                .isInstanceOf(DemoException.class)
+                .hasMessageContainingAll("SPRING_KAFKA_BOOTSTRAP_SERVERS", "./tidings run");
+    }
+
+    @Test
     void the_demo_refuses_another_place_for_its_queues(@TempDir Path directory) {
         assertThatThrownBy(() -> DemoSettings.of(directory, Map.of("TIDINGS_BROKER_POSTGRES_SCHEMA", "queues")))
                 .isInstanceOf(DemoException.class)
