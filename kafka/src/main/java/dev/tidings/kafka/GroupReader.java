@@ -43,11 +43,12 @@ final class GroupReader extends QueueReader {
 
     /** Joins anew when a topic is bound, replaced or enlarged. */
     private void follow() {
+        boolean isDeclaring = supervisor.isDeclaring();
         var sources = cluster.registry().hasQueue(queue) ? cluster.sourcesOf(queue) : Set.<Topic>of();
         if (member != null && member.reads(sources)) return;
         leave();
-        if (sources.isEmpty()) report("the queue has no topic", "Declare the queue, and provide its topics.");
-        else member = new Member(queue, supervisor.isOrdered(queue), sources, dispatcher, cluster);
+        if (!sources.isEmpty()) member = new Member(queue, supervisor.isOrdered(queue), sources, dispatcher, cluster);
+        else if (!isDeclaring) report("the queue has no topic", "Declare the queue, and provide its topics.");
     }
 
     @Override

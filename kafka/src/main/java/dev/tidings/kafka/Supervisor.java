@@ -54,6 +54,10 @@ final class Supervisor {
         return task;
     }
 
+    boolean isDeclaring() {
+        return !pending.isEmpty();
+    }
+
     boolean isOrdered(String queue) {
         return wanted.orderedQueues().contains(queue);
     }

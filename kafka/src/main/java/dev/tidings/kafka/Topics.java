@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -39,6 +40,9 @@ final class Topics {
     private final boolean mayCreate;
     private final Map<String, Topic> known = new ConcurrentHashMap<>();
     private final Map<String, KafkaException> absent = new ConcurrentHashMap<>();
+
+    /** Tells the size of the cluster while a node restarts, because Kafka lists only the running ones. */
+    private final AtomicInteger mostReplicas = new AtomicInteger();
 
     Topics(OnDemand<Admin> admin, boolean mayCreate) {
         this.admin = admin;
@@ -104,6 +108,8 @@ final class Topics {
                                 found.topicId().toString(),
                                 found.partitions().size()));
                 absent.remove(name);
+                for (var partition : found.partitions())
+                    mostReplicas.accumulateAndGet(partition.replicas().size(), Math::max);
             } catch (UnknownTopicOrPartitionException | AuthorizationException | InvalidTopicException e) {
                 absent.put(name, e);
                 known.remove(name);
@@ -138,8 +144,8 @@ final class Topics {
     }
 
     private Map<String, String> create(List<Layout.Shape> shapes) {
-        int replicas = Math.min(
-                REPLICAS, Calls.answer(admin.get().describeCluster().nodes()).size());
+        int running = Calls.answer(admin.get().describeCluster().nodes()).size();
+        int replicas = Math.min(REPLICAS, Math.max(running, mostReplicas.get()));
         if (replicas == 0) throw new TimeoutException("no node is ready");
         var refusals = new HashMap<String, String>();
         var calls = admin.get()
