@@ -29,6 +29,7 @@
     <perf-test.version>2.22.1</perf-test.version>
     <spring-amqp.version>4.1.3</spring-amqp.version>
     <spring-framework.version>7.0.11</spring-framework.version>
+    <spring-modulith-kafka.version>2.0.3</spring-modulith-kafka.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
     <transaction-outbox.version>4.2.268</transaction-outbox.version>
     <xchart.version>3.8.8</xchart.version>
@@ -100,6 +101,15 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-rabbitmq</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-kafka-server</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
@@ -215,6 +225,28 @@
       <groupId>org.springframework.modulith</groupId>
       <artifactId>spring-modulith-events-jackson</artifactId>
       <version>${spring-modulith.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-kafka</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-events-kafka</artifactId>
+      <version>${spring-modulith-kafka.version}</version>
+      <exclusions>
+        <!-- It runs on the registry and the Spring Kafka above, and must add nothing to the other contenders. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>

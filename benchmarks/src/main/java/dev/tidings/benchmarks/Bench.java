@@ -43,7 +43,8 @@ import picocli.CommandLine.Spec;
                     + " RabbitMQ node and, if a scenario needs one, a private PostgreSQL. Prints a table for each scenario:"
                     + " rates, ratios to a baseline, latencies, and the cost of a message.",
             "Run nothing else meanwhile; startup stops if another demo runs here. If rabbitmq-server is missing and this"
-                    + " user may install packages, installs Debian's.%n"
+                    + " user may install packages, installs Debian's. The scenarios kafka-* need no RabbitMQ:"
+                    + " they download Kafka and start a private node.%n"
         },
         usageHelpWidth = 120,
         mixinStandardHelpOptions = true,

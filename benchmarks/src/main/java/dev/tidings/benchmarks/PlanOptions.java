@@ -45,8 +45,8 @@ final class PlanOptions {
             names = "--backlog",
             paramLabel = "N",
             defaultValue = "" + BenchPlan.USUAL_BACKLOG,
-            description = "Waiting messages in backlog, postgres-backlog and drain, and open sagas in size and"
-                    + " waiting-sagas; default ${DEFAULT-VALUE}.")
+            description = "Waiting messages in backlog, postgres-backlog, kafka-backlog and drain, and open sagas in"
+                    + " size and waiting-sagas; default ${DEFAULT-VALUE}.")
     private int backlog;
 
     @Option(

@@ -13,6 +13,10 @@ import dev.tidings.benchmarks.scenario.EventGrowth;
 import dev.tidings.benchmarks.scenario.EventHandling;
 import dev.tidings.benchmarks.scenario.HalfFails;
 import dev.tidings.benchmarks.scenario.HeldSnapshot;
+import dev.tidings.benchmarks.scenario.KafkaBacklog;
+import dev.tidings.benchmarks.scenario.KafkaConsume;
+import dev.tidings.benchmarks.scenario.KafkaEffect;
+import dev.tidings.benchmarks.scenario.KafkaWaiting;
 import dev.tidings.benchmarks.scenario.Latency;
 import dev.tidings.benchmarks.scenario.MonitoringCost;
 import dev.tidings.benchmarks.scenario.Once;
@@ -73,6 +77,10 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new PostgresIdle(),
             new PostgresBacklog(),
             new PostgresHeld(),
+            new KafkaEffect(),
+            new KafkaConsume(),
+            new KafkaWaiting(),
+            new KafkaBacklog(),
             new ConsoleCost());
 
     /**

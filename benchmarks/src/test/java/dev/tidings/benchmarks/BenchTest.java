@@ -44,7 +44,8 @@ class BenchTest {
         var scenarios = """
             publish consume both latency waiting startup pieces outbox once events event-cases event-handling
             event-growth monitoring retry half-fails saga waiting-once outbox-latency backlog drain held-snapshot
-            bystanders size console commit-to-effect postgres-effect postgres-backlog postgres-held postgres-idle""";
+            bystanders size console commit-to-effect postgres-effect postgres-backlog postgres-held postgres-idle
+            kafka-effect kafka-consume kafka-waiting kafka-backlog""";
 
         assertThat(command.getCommandSpec().optionsMap())
                 .containsKeys(

@@ -111,6 +111,66 @@ public enum Library {
             return new QueueContender(place);
         }
     },
+    EXTERNALIZER("Spring stack") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.EXTERNALIZER, place);
+        }
+    },
+    KAFKA_LISTENER("Spring stack") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.KAFKA_LISTENER, place);
+        }
+    },
+    KAFKA_PUBLISHER("Tidings") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.KAFKA_PUBLISHER, place);
+        }
+    },
+    KAFKA_SUBSCRIBER("Tidings") {
+        @Override
+        Contender at(Place place) throws Exception {
+            return new ServiceContender(Service.KAFKA_SUBSCRIBER, place);
+        }
+    },
+    KAFKA("Tidings") {
+        @Override
+        Contender at(Place place) {
+            return new TidingsOnKafka.Counting(place);
+        }
+    },
+    KAFKA_BARE("kafka-clients") {
+        @Override
+        Contender at(Place place) {
+            return new BareKafka(place, false);
+        }
+    },
+    KAFKA_JSON("kafka-clients with JSON") {
+        @Override
+        Contender at(Place place) {
+            return new BareKafka(place, true);
+        }
+    },
+    KAFKA_WAITING("Tidings") {
+        @Override
+        Contender at(Place place) {
+            return new TidingsOnKafka.Ordered(place);
+        }
+    },
+    KAFKA_WAITING_LISTENER("@KafkaListener") {
+        @Override
+        Contender at(Place place) {
+            return new WaitingListener(place);
+        }
+    },
+    KAFKA_BACKLOG("Tidings") {
+        @Override
+        Contender at(Place place) {
+            return new TidingsOnKafka.Draining(place);
+        }
+    },
     OUTBOX("Tidings") {
         @Override
         Contender at(Place place) {
@@ -306,6 +366,13 @@ public enum Library {
     /** Returns the name for reports. */
     public String label() {
         return label;
+    }
+
+    /** Returns the options for the heap of its worker. */
+    List<String> heap() {
+        return this == KAFKA_BACKLOG
+                ? List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr")
+                : List.of("-Xmx512m");
     }
 
     abstract Contender at(Place place) throws Exception;

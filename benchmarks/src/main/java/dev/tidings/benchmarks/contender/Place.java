@@ -7,6 +7,7 @@ import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spi.Broker;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
 
 /**
@@ -20,6 +21,7 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
     public static final URI NOWHERE = URI.create("amqp://127.0.0.1");
 
     private static final String QUEUES = "postgres";
+    private static final String KAFKA = "kafka";
     private static final String JDBC = "jdbc:";
     private static final int USUAL_PORT = 5432;
 
@@ -37,6 +39,22 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
     /** Returns the address of queues in this schema of the place's database. */
     public static URI queuesIn(String schema) {
         return URI.create(QUEUES + ":" + schema);
+    }
+
+    /** Returns the address of a Kafka cluster. */
+    public static URI kafkaAt(String bootstrapServers) {
+        return URI.create(KAFKA + ":" + bootstrapServers);
+    }
+
+    String bootstrapServers() {
+        return broker.getSchemeSpecificPart();
+    }
+
+    /** Returns the properties that lead a Spring Boot application to the broker. */
+    Map<String, String> brokerProperties() {
+        return broker.getScheme().equals(KAFKA)
+                ? Map.of("spring.kafka.bootstrap-servers", bootstrapServers(), "tidings.broker.type", KAFKA)
+                : Map.of("spring.rabbitmq.addresses", broker.toString(), "tidings.broker.uri", broker.toString());
     }
 
     /** @param pool only queues in PostgreSQL use it */

@@ -1,11 +1,12 @@
 package dev.tidings.benchmarks.contender;
 
+import dev.tidings.benchmarks.pieces.Consuming;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.Deposits;
 import dev.tidings.benchmarks.service.Service;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Map;
+import java.util.HashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,16 +30,12 @@ public final class ServiceContender implements Contender {
     ServiceContender(Service service, Place place) throws IOException {
         this.service = service;
         this.turn = SharedTurn.ofBenchmark();
-        this.application = service.start(
-                Map.of(
-                        "spring.datasource.url", place.jdbcUrl(),
-                        "spring.datasource.username", place.user(),
-                        "spring.datasource.password", place.password(),
-                        "spring.rabbitmq.addresses", place.broker().toString(),
-                        "tidings.broker.uri", place.broker().toString(),
-                        "tidings.store.schema",
-                                Schemas.own(service == Service.SUBSCRIBER ? Schemas.READER : Schemas.SCHEMA)),
-                this::tookEffect);
+        var addresses = new HashMap<>(place.brokerProperties());
+        addresses.put("spring.datasource.url", place.jdbcUrl());
+        addresses.put("spring.datasource.username", place.user());
+        addresses.put("spring.datasource.password", place.password());
+        addresses.put("tidings.store.schema", Schemas.own(service.isSubscriber() ? Schemas.READER : Schemas.SCHEMA));
+        this.application = service.start(addresses, this::tookEffect);
     }
 
     /** Counts commits, and returns when each has its effect. So the cost includes the sending of the last events. */

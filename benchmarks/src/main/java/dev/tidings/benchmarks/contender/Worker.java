@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <ul>
  *   <li>{@code publish <seconds> <per second>}, also while it consumes
- *   <li>{@code consume [now]}, then any number of {@code so far}, {@code restart}, {@code vitals} and
- *   {@code reach <messages>}, and finally {@code until <messages>}
+ *   <li>{@code consume [now]}, then any number of {@code so far}, {@code restart}, {@code vitals},
+ *   {@code heap} and {@code reach <messages>}, and finally {@code until <messages>}
  *   <li>for event stores: {@code fill <events>}, and {@code append}, {@code read} or {@code enrol} with
  *   {@code <seconds> <per second> <writers> <events> <streams>}; {@code append} also works while it consumes
  * </ul>
@@ -117,6 +117,11 @@ final class Worker {
             if (command.equals("restart")) tally.restart();
             if (command.equals("vitals")) {
                 answer(answers, Vitals.now());
+                return;
+            }
+            if (command.equals("heap")) {
+                System.gc();
+                answer(answers, Vitals.now().heapBytes());
                 return;
             }
             if (command.startsWith("reach ")) awaitMessages(tally, messagesOf(command));

@@ -51,7 +51,8 @@ public final class WorkerProcess implements AutoCloseable {
     private static WorkerProcess start(Library library, Place place, String classPath, String prefix) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx512m", "-cp", classPath, "-D" + Schemas.PREFIX_PROPERTY + "=" + prefix));
+        command.addAll(library.heap());
+        command.addAll(List.of("-cp", classPath, "-D" + Schemas.PREFIX_PROPERTY + "=" + prefix));
         command.addAll(COMPILER);
         for (var name : System.getProperties().stringPropertyNames())
             if (name.startsWith("bench.")) command.add("-D" + name + "=" + System.getProperty(name));
@@ -127,6 +128,12 @@ public final class WorkerProcess implements AutoCloseable {
     public Vitals vitals() {
         tell("vitals");
         return answer(Vitals.class);
+    }
+
+    /** Returns the bytes in the heap after a full collection. Only while the worker consumes. */
+    public long liveHeap() {
+        tell("heap");
+        return answer(Long.class);
     }
 
     /** Starts the count again without a pause in the work. */

@@ -4,7 +4,6 @@ import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Pace;
-import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.ServiceContender;
 import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.contender.Writers;
@@ -15,7 +14,6 @@ import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.Service;
-import dev.tidings.benchmarks.service.SpringStack;
 import dev.tidings.testkit.internal.compatibility.PreviousRelease;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,7 +37,7 @@ public final class CommitToEffect implements Scenario {
             + " against duplicates.";
 
     /** Length of a turn for latencies, as a share of a turn for rates. */
-    private static final double LATENCY_SHARE = 0.6;
+    static final double LATENCY_SHARE = 0.6;
 
     /** Share of a turn whose latencies do not count, because sessions plan their statements again on emptied tables. */
     private static final double LEAD_IN_SHARE = 0.2;
@@ -70,13 +68,11 @@ public final class CommitToEffect implements Scenario {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.withoutRollOver();
                 var shared = SharedTurn.create()) {
-            database.execute(Books.script(Books.SENT));
-            database.execute(Books.script(Books.RECEIVED));
-            database.execute(SpringStack.TABLES);
+            var pairs = new PairTurns(database, shared);
             try (var spring = Crew.of(SPRING, database.place(stage.uri()));
                     var tidings = Crew.of(STARTER, database.place(stage.uri()));
                     var previous = previous(plan, database, stage)) {
-                var turns = new Turns(database, shared, spring, tidings, previous);
+                var turns = new Turns(pairs, spring, tidings, previous);
                 var rates = new Rounds(this, plan).of(turns.at(new Pace(plan.seconds(), 0)));
                 int half = Math.max(1, (int) (medianRate(rates.getFirst()) / 2));
                 var tails = Rounds.allCounted(this, plan).of(turns.at(new Pace(plan.seconds() * LATENCY_SHARE, half)));
@@ -101,7 +97,7 @@ public final class CommitToEffect implements Scenario {
                 + " events under way. Committed effects a second, with the cost of both JVMs. ";
     }
 
-    private static String ofTails(int perSecond) {
+    static String ofTails(int perSecond) {
         return String.format(
                 Locale.ROOT,
                 "%,d events a second, half of the rate of the Spring stack: from when the publisher's transaction was"
@@ -126,66 +122,27 @@ public final class CommitToEffect implements Scenario {
         return (rates[(rates.length - 1) / 2] + rates[rates.length / 2]) / 2;
     }
 
-    private static final class Turns {
-
-        private final DatabaseStage database;
-        private final SharedTurn shared;
-        private final Crew spring;
-        private final Crew tidings;
-        private final Crew previous;
-        private long commits; // of all turns
-
-        Turns(DatabaseStage database, SharedTurn shared, Crew spring, Crew tidings, Crew previous) {
-            this.database = database;
-            this.shared = shared;
-            this.spring = spring;
-            this.tidings = tidings;
-            this.previous = previous;
-        }
+    private record Turns(PairTurns pairs, Crew spring, Crew tidings, Crew previous) {
 
         /** Returns the baseline first. */
         List<Competitor> at(Pace pace) {
             var all = new ArrayList<Competitor>();
-            var settings = hop(tidings).settings();
-            all.add(new Competitor(BASELINE, hop(spring).settings() + LACKS, () -> take(spring, pace, false)));
-            all.add(new Competitor(TIDINGS, settings, () -> take(tidings, pace, false)));
+            var settings = PairTurns.hop(tidings).settings();
             all.add(new Competitor(
-                    BATCHED, settings + ", but batched=" + Service.BATCH, () -> take(tidings, pace, true)));
+                    BASELINE, PairTurns.hop(spring).settings() + LACKS, () -> pairs.take(spring, pace, false)));
+            all.add(new Competitor(TIDINGS, settings, () -> pairs.take(tidings, pace, false)));
+            all.add(new Competitor(
+                    BATCHED, settings + ", but batched=" + Service.BATCH, () -> pairs.take(tidings, pace, true)));
             if (previous.members().isEmpty()) return all;
             all.add(new Competitor(
-                    Series.previous(TIDINGS), hop(previous).settings(), () -> take(previous, pace, false)));
+                    Series.previous(TIDINGS),
+                    PairTurns.hop(previous).settings(),
+                    () -> pairs.take(previous, pace, false)));
             all.add(new Competitor(
                     Series.previous(BATCHED),
-                    hop(previous).settings() + ", but batched=" + Service.BATCH,
-                    () -> take(previous, pace, true)));
+                    PairTurns.hop(previous).settings() + ", but batched=" + Service.BATCH,
+                    () -> pairs.take(previous, pace, true)));
             return all;
-        }
-
-        private static Hop hop(Crew pair) {
-            return new Hop(
-                    pair.members().getLast().worker(), pair.members().getFirst().worker());
-        }
-
-        /** A turn lasts from its first transaction to its last effect, so that no work is left out. */
-        private Measurement take(Crew pair, Pace pace, boolean batched) throws SQLException {
-            var services = hop(pair);
-            tidy(pair.members().getFirst());
-            shared.begin(batched, untimed(pace));
-            services.consumer().consume();
-            services.consumer().soFar(); // its answer shows that the subscriber counts
-            var published = services.publisher().publish(pace);
-            var effects = services.consumer().until(published.messages());
-            commits += published.messages();
-            requireOneEffectEach(database, commits);
-            return effects.withCostOf(published);
-        }
-
-        /** Does not analyze the Spring stack's empty tables, which would lead the planner to scan them. */
-        private void tidy(Crew.Member next) throws SQLException {
-            database.execute("truncate " + SpringStack.PUBLICATIONS);
-            database.execute("truncate " + SpringStack.HANDLED);
-            database.forgetInbox(next.own(Schemas.READER));
-            database.tidy(next.own(Schemas.SCHEMA) + ".outbox", Books.SENT, Books.RECEIVED);
         }
     }
 }

@@ -213,6 +213,13 @@ final class DatabaseStage implements AutoCloseable {
         execute("select " + schema + ".inbox_add_day((current_timestamp at time zone 'UTC')::date)");
     }
 
+    /** Checks that the service that only subscribes has committed this many different messages. */
+    void requireInInbox(int messages) throws SQLException {
+        long found = Long.parseLong(text("select count(*) from " + Schemas.READER + ".inbox"));
+        if (found != messages)
+            throw new BenchException(messages + " messages were published, but the inbox has " + found + ".");
+    }
+
     /** Empties the inbox of a service that only subscribes. */
     void forgetInbox(String schema) throws SQLException {
         execute("truncate " + schema + ".inbox");

@@ -10,7 +10,7 @@ public interface Deposits {
      *
      * @param dueAt from {@link System#nanoTime()}; the event carries it
      * @param batched whether the event is for the subscription with batches; for db-scheduler, whether it waits for the
-     *     next poll
+     *     next poll; for Modulith on Kafka, whether its sender waits for the confirm
      */
     void make(UUID account, long dueAt, boolean batched);
 }

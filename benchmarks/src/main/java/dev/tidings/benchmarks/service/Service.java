@@ -28,12 +28,17 @@ public enum Service {
     SUBSCRIBER(WithTidings.Subscribing.class),
     REGISTRY(WithModulith.class),
     SCHEDULER(WithScheduler.class),
-    QUEUES(WithTidings.Alone.class);
+    QUEUES(WithTidings.Alone.class),
+    EXTERNALIZER(KafkaStack.Publishing.class),
+    KAFKA_LISTENER(KafkaStack.Subscribing.class),
+    KAFKA_PUBLISHER(WithTidingsOnKafka.Publishing.class),
+    KAFKA_SUBSCRIBER(WithTidingsOnKafka.Subscribing.class);
 
     /** The size of the batches of the second subscription of {@link #SUBSCRIBER}. */
     public static final int BATCH = 50;
 
     private static final String BOOT_AMQP = "org.springframework.boot.amqp.";
+    private static final String BOOT_KAFKA = "org.springframework.boot.kafka.";
 
     private final Class<?> main;
 
@@ -54,8 +59,10 @@ public enum Service {
         properties.put("spring.modulith.events.jdbc.schema", "bench");
         properties.put("spring.modulith.events.jdbc.schema-initialization.enabled", false);
         properties.put("tidings.store.migrate", false);
-        if (this == SUBSCRIBER)
+        if (isSubscriber())
             properties.put("tidings.subscriptions[" + WithTidings.BATCHED_QUEUE + "].batched", String.valueOf(BATCH));
+        // On a busy machine, the first turn may begin before the queues are declared.
+        if (this == KAFKA_SUBSCRIBER) properties.put("spring.kafka.consumer.auto-offset-reset", "earliest");
         if (this == QUEUES) {
             properties.remove("tidings.broker.uri");
             properties.put("tidings.broker.type", "postgres");
@@ -74,6 +81,11 @@ public enum Service {
         return application.run();
     }
 
+    /** Returns whether it is an application of Tidings that only subscribes. */
+    public boolean isSubscriber() {
+        return this == SUBSCRIBER || this == KAFKA_SUBSCRIBER;
+    }
+
     /** Returns its code and each setting that is not a default, for the report. */
     public String description() {
         var code = switch (this) {
@@ -84,8 +96,11 @@ public enum Service {
             case LISTENER ->
                 "@RabbitListener with @Transactional and a row against duplicates, an ack for "
                         + SpringStack.MESSAGES_PER_ACK + " messages";
-            case PUBLISHER -> "Spring Boot " + SpringBootVersion.getVersion() + ", @Transactional and Publisher";
-            case SUBSCRIBER -> "@Subscribe";
+            case EXTERNALIZER -> KafkaStack.versions() + ", JDBC registry with only its primary key";
+            case KAFKA_LISTENER -> "@KafkaListener with @Transactional and a row against duplicates";
+            case PUBLISHER, KAFKA_PUBLISHER ->
+                "Spring Boot " + SpringBootVersion.getVersion() + ", @Transactional and Publisher";
+            case SUBSCRIBER, KAFKA_SUBSCRIBER -> "@Subscribe";
             case REGISTRY ->
                 "Spring Modulith " + Externalized.class.getPackage().getImplementationVersion()
                         + ", JDBC registry with only its primary key, @ApplicationModuleListener";
@@ -102,6 +117,8 @@ public enum Service {
         if (this == LISTENER) settings.putAll(SpringStack.SUBSCRIBING);
         if (this == REGISTRY) settings.putAll(WithModulith.SETTINGS);
         if (this == SCHEDULER) settings.putAll(WithScheduler.SETTINGS);
+        if (this == EXTERNALIZER) settings.putAll(KafkaStack.PUBLISHING);
+        if (this == KAFKA_LISTENER) settings.putAll(KafkaStack.SUBSCRIBING);
         var prefix = "bench." + applicationName() + ".";
         for (var key : System.getProperties().stringPropertyNames())
             if (key.startsWith(prefix)) settings.put(key.substring(prefix.length()), System.getProperty(key));
@@ -115,10 +132,14 @@ public enum Service {
             case REGISTRY -> AutoConfigurations.only("org.springframework.modulith.");
             case SCHEDULER -> AutoConfigurations.only();
             case PUBLISHER, SUBSCRIBER, QUEUES -> AutoConfigurations.only("dev.tidings.");
+            case EXTERNALIZER ->
+                AutoConfigurations.only(BOOT_KAFKA, "org.springframework.modulith.", KafkaStack.MODULE + ".");
+            case KAFKA_LISTENER -> AutoConfigurations.only(BOOT_KAFKA);
+            case KAFKA_PUBLISHER, KAFKA_SUBSCRIBER -> AutoConfigurations.only(BOOT_KAFKA, "dev.tidings.");
         };
     }
 
     private String applicationName() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -94,7 +94,7 @@ public final class SpringStack {
     /** Together with the data, it gives a body of 1,024 bytes, sometimes a digit more or less. */
     static final String FILLER = "x".repeat(895);
 
-    private static final String REMEMBER = "insert into " + HANDLED + " (id) values (?) on conflict do nothing";
+    static final String REMEMBER = "insert into " + HANDLED + " (id) values (?) on conflict do nothing";
 
     private SpringStack() {}
 

@@ -15,7 +15,7 @@ final class WithTidings {
     static final String BATCHED_QUEUE = "books.deposit.bulk.queue";
 
     /** Together with data and envelope, it gives a body of 1,024 bytes, sometimes a digit more or less. */
-    private static final String FILLER = "x".repeat(576);
+    static final String FILLER = "x".repeat(576);
 
     private WithTidings() {}
 
