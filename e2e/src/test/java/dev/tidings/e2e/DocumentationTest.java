@@ -3,6 +3,7 @@ package dev.tidings.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.testkit.contract.broker.BrokerContract;
+import dev.tidings.testkit.contract.broker.KeyedQueueContract;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
 import dev.tidings.testkit.contract.store.StoreContract;
@@ -122,7 +123,11 @@ class DocumentationTest {
         return Stream.of(
                 Arguments.of(
                         "broker-contract.md",
-                        List.of(BrokerContract.class, OrderedQueueContract.class, TemporaryQueueContract.class)),
+                        List.of(
+                                BrokerContract.class,
+                                OrderedQueueContract.class,
+                                KeyedQueueContract.class,
+                                TemporaryQueueContract.class)),
                 Arguments.of("store-contract.md", List.of(StoreContract.class)),
                 Arguments.of("transactions-contract.md", List.of(TransactionsContract.class)));
     }

@@ -121,7 +121,9 @@ final class Supervisor {
         registry.addQueues(topology.queues().stream()
                 .filter(queue -> !missing.containsKey(cluster.layout().topicOf(queue)))
                 .toList());
-        cluster.state().connected(cluster.settings().servers());
+        // Otherwise the relay could publish an event before the service's own queue is bound.
+        if (topology.equals(wanted))
+            cluster.state().connected(cluster.settings().servers());
         return missing;
     }
 
@@ -223,6 +225,8 @@ final class Supervisor {
                 .toList();
         return "The user needs Read and Write on the topics " + cluster.layout().prefix() + ".*, "
                 + (groups.isEmpty() ? "" : "Read on the topics " + read + " and the groups " + groups + ", ")
-                + "Describe on " + new TreeSet<>(topology.exchanges()) + ", and Write where it publishes.";
+                + "Describe on " + new TreeSet<>(topology.exchanges())
+                + ", and Write where it publishes. A broadcast needs Read on its topic, and requests need the topic "
+                + cluster.layout().replies() + ". Alerts need DescribeConfigs on all these topics.";
     }
 }

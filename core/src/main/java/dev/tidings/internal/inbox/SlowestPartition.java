@@ -17,8 +17,8 @@ public record SlowestPartition(Broker broker, Environment environment) implement
     public Map<String, Instant> apply(Map<String, Instant> newest) {
         if (broker.capabilities().contains(Broker.Capability.QUEUE_ORDER)) return newest;
         var now = environment.now();
-        var ages = broker.ages(newest.keySet());
         var depths = broker.depths(newest.keySet());
+        var ages = broker.ages(newest.keySet());
         var progress = new HashMap<String, Instant>();
         newest.forEach((queue, time) -> {
             var age = ages.get(queue);
