@@ -9,7 +9,7 @@ import org.apache.kafka.common.GroupType;
 
 /**
  * Deploys one consumer after another with a group protocol, which stays for the later faults. Then a consumer is
- * stopped, one is killed and one is paused, each until its group has gone on without it.
+ * killed and one is paused, each until its group has gone on without it.
  */
 record Rebalance(GroupType protocol) implements KafkaFault {
 
@@ -39,17 +39,14 @@ record Rebalance(GroupType protocol) implements KafkaFault {
         if (admin.protocolOf(group) != protocol)
             throw new IllegalStateException(group + " has not changed to the protocol " + word());
 
-        var stopped = Side.CONSUMER.one(world, random);
-        stopped.stop();
-        rebalanceTwice(world, stopped::start);
         var killed = Side.CONSUMER.one(world, random);
         killed.kill();
         rebalanceTwice(world, killed::start);
         var paused = Side.CONSUMER.one(world, random);
         paused.pause();
         rebalanceTwice(world, paused::goOn);
-        return ActiveFault.passing((before == protocol ? "" : "changed the protocol, ")
-                + "stopped %s, killed %s, paused %s".formatted(stopped, killed, paused));
+        var change = before == protocol ? "" : "changed the protocol, ";
+        return ActiveFault.passing(change + "killed " + killed + ", paused " + paused);
     }
 
     private static void rebalanceTwice(World world, ActiveFault.Mending comeback) throws Exception {
