@@ -98,6 +98,9 @@ class BootVersionsTest {
         try (var application = start(boot, name, url);
                 var connection = factory.newConnection()) {
             application.awaitStart();
+            assertThat(projects.directoryOf(boot).resolve("class-path.txt"))
+                    .content()
+                    .doesNotContain("kafka-clients");
             for (var queue : List.of("shipping.queue", "sending.queue", "tracking.queue", "scale.queue"))
                 await().ignoreExceptions()
                         .until(() -> connection.createChannel().consumerCount(queue) > 0);
@@ -191,8 +194,8 @@ class BootVersionsTest {
     }
 
     /** Before Spring Boot 4.1, each handler takes a connection at its start. */
-    private static void moreHandlersThanConnectionsKeepTenantAndTrace(
-            RunningApplication application, JdbcClient database) throws Exception {
+    static void moreHandlersThanConnectionsKeepTenantAndTrace(RunningApplication application, JdbcClient database)
+            throws Exception {
         application.post("/parcels", "third");
 
         await().until(() -> texts(database, "select distinct number from tracking where number >= 0")
@@ -238,7 +241,7 @@ class BootVersionsTest {
         return JdbcClient.create(new DriverManagerDataSource(url, server.user(), server.password()));
     }
 
-    private static List<String> texts(JdbcClient database, String query) {
+    static List<String> texts(JdbcClient database, String query) {
         return database.sql(query).query((row, number) -> row.getString(1)).list();
     }
 }

@@ -6,9 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.AppenderBase;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.MessageProperties;
@@ -28,7 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +61,7 @@ class BrokerSecretsTest {
     private static int port;
 
     private final Logger tidings = (Logger) LoggerFactory.getLogger("dev.tidings");
-    private final Lines log = new Lines();
+    private final LogLines log = new LogLines();
 
     @BeforeAll
     static void startNode() throws Exception {
@@ -259,15 +255,5 @@ class BrokerSecretsTest {
                                 .toCompletableFuture()
                                 .get()
                         instanceof PublishOutcome.Unroutable);
-    }
-
-    private static final class Lines extends AppenderBase<ILoggingEvent> {
-
-        private final List<String> lines = new CopyOnWriteArrayList<>();
-
-        @Override
-        protected void append(ILoggingEvent event) {
-            lines.add(event.getFormattedMessage() + ThrowableProxyUtil.asString(event.getThrowableProxy()));
-        }
     }
 }

@@ -81,7 +81,8 @@ final class UserProjects {
         }
         var starts = Files.writeString(
                 project.resolve("Starts.java"),
-                Files.readString(SOURCES.resolve("Starts.java")).replace(Boot.V3_5.details(), boot.details()));
+                Files.readString(SOURCES.resolve(boot.isOnKafka() ? "kafka/Starts.java" : "Starts.java"))
+                        .replaceFirst("org.springframework.boot.autoconfigure.(amqp|kafka)", boot.details()));
         var sources = new ArrayList<>(List.of(starts));
         for (var name : List.of("Orders", "OrdersTest", "Parcels", "Security"))
             sources.add(SOURCES.resolve(name + ".java"));
@@ -99,12 +100,12 @@ final class UserProjects {
                 Files.readString(SOURCES.resolve("pom.xml"))
                         .replace("@boot@", boot.version())
                         .replace("@name@", "on-" + boot.name())
-                        .replace("@tidings@", tidings)
                         .replace(
                                 "@dependencies@",
                                 boot.dependencies().stream()
                                         .map(UserProjects::dependency)
-                                        .collect(joining("\n"))));
+                                        .collect(joining("\n")))
+                        .replace("@tidings@", tidings));
     }
 
     private static String dependency(String coordinates) {

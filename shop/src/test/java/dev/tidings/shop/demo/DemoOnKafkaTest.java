@@ -46,8 +46,8 @@ class DemoOnKafkaTest {
         var cookie = Http.get(link).header("Set-Cookie").split(";", 2)[0];
         var doctor = HttpRequest.newBuilder(link.resolve("/api/v1/doctor")).header("Cookie", cookie);
 
-        await().untilAsserted(() ->
-                assertThat(Http.send(doctor).response().body()).contains("Kafka", "order_service_tidings"));
+        await().untilAsserted(() -> assertThat(Http.send(doctor).response().body())
+                .contains("Kafka", "bound to order.events", "order_service_tidings"));
     }
 
     @Test
