@@ -91,12 +91,13 @@ final class ClientSettings {
         int fetchWait = numberOf(consumer, "fetch.max.wait.ms");
         if (fetchWait >= numberOf(consumer, "request.timeout.ms")) // each fetch of an idle topic would time out
         consumer.put("request.timeout.ms", fetchWait + (int) PATIENCE.toMillis());
-        // While a poll leaves records behind, the client waits for the empty partitions only (KAFKA-10518).
-        consumer.put("max.poll.records", 10_000);
+        // While a poll leaves records behind, client 3.9 waits for the empty partitions only (KAFKA-10518).
+        consumer.putIfAbsent("fetch.max.wait.ms", 100);
         consumer.put("auto.offset.reset", "none");
         consumer.put("allow.auto.create.topics", false);
         override(consumer, "enable.auto.commit", "false", "a crash could lose messages");
         override(consumer, "isolation.level", "read_committed", "aborted records would take effect");
+        override(consumer, "group.instance.id", null, "a static member would get no new topic or partition");
         override(consumer, "group.id", null, "each subscription is the group with the name of its queue");
         if (textOf(consumer.get("group.protocol")).equals("consumer")) return; // the server has the further settings
         consumer.putIfAbsent("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());

@@ -48,12 +48,14 @@ class ClientSettingsTest {
     @CsvSource({
         "enable.auto.commit, true, false",
         "isolation.level, read_uncommitted, read_committed",
+        "group.instance.id, pod-1,",
         "group.id, all, mails"
     })
-    void an_unsafe_property_of_the_consumer_is_overridden_with_a_warning(String name, String given, String used) {
+    void an_unsafe_property_of_the_consumer_is_overridden_with_a_warning(
+            String name, String given, @Nullable String used) {
         Calls.close(settings(Map.of(name, given)).newMember("mails"), Duration.ZERO);
 
-        assertThat(seen).containsEntry(name, used);
+        assertThat(seen.get(name)).isEqualTo(used);
         assertThat(log.toString(UTF_8)).containsOnlyOnce(name + "=" + given + ", because");
     }
 

@@ -16,6 +16,7 @@ import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
+import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.contract.broker.Received;
 import java.util.List;
@@ -169,6 +170,22 @@ class KafkaBrokerTest {
             try (var later = broker(builder -> builder.prefix(prefix))) {
                 eventually().until(() -> publish(later, names.message("routed")) instanceof PublishOutcome.Confirmed);
             }
+        }
+    }
+
+    @Test
+    void a_poll_unpacks_only_a_part_of_a_compressed_fetch() {
+        try (var cluster = SharedKafka.builder().cluster();
+                var other = SharedKafka.producer(Map.of("compression.type", "gzip", "linger.ms", 100));
+                var reader = cluster.settings().newReader("test", Map.of())) {
+            IntStream.range(0, 2_000)
+                    .mapToObj(i -> other.send(new ProducerRecord<>(names.exchange(), new byte[100])))
+                    .toList()
+                    .forEach(Calls::answer);
+            reader.assign(List.of(partition));
+            reader.seek(partition, 0);
+
+            assertThat(reader.poll(Patience.OF_CONTRACTS).count()).isBetween(1, 500);
         }
     }
 
