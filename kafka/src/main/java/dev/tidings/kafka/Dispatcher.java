@@ -121,12 +121,17 @@ final class Dispatcher {
         return !isFull() || any(Partition::isAtMark);
     }
 
-    /** Stops delivering, waits for the acks of these partitions, and closes their other deliveries. */
-    void remove(Collection<Partition> leaving, Duration forAcks) {
+    /** Closes the deliveries of these partitions after a while, so that no further handler begins. Acks still count. */
+    void close(Collection<Partition> leaving, Duration forAcks) {
         change(() -> leaving.forEach(Partition::leave));
         await(() -> leaving.stream().noneMatch(Partition::isBusy), forAcks);
+        change(() -> leaving.forEach(Partition::close));
+    }
+
+    /** Stops delivering, waits for the acks of these partitions, and closes their other deliveries. */
+    void remove(Collection<Partition> leaving, Duration forAcks) {
+        close(leaving, forAcks);
         change(() -> {
-            leaving.forEach(Partition::close);
             partitions.removeAll(leaving);
             for (var outlet : outlets) outlet.held.removeIf(delivery -> !delivery.open());
         });

@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
 final class Member implements ConsumerRebalanceListener {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
     private static final Duration FOR_ACKS = Duration.ofSeconds(5);
+    private static final Duration FOR_RUNNING_HANDLERS = Duration.ofMinutes(1);
     private static final Duration SHORT_POLL = Duration.ofMillis(10);
 
     private final String queue;
@@ -213,7 +214,9 @@ final class Member implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
-        commits.handOver(remove(revoked, FOR_ACKS));
+        dispatcher.close(
+                revoked.stream().map(owned::get).filter(Objects::nonNull).toList(), FOR_ACKS);
+        commits.handOver(remove(revoked, isOrdered ? FOR_RUNNING_HANDLERS : Duration.ZERO));
     }
 
     /** Others may own them already, so nothing is committed. */

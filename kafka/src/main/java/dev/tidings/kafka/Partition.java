@@ -169,7 +169,7 @@ final class Partition {
     }
 
     void leave() {
-        state = State.LEAVING;
+        if (state == State.OWNED) state = State.LEAVING;
     }
 
     /** Closes all deliveries in one step, so that none can overtake an earlier one. */

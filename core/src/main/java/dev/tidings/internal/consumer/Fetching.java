@@ -68,8 +68,11 @@ final class Fetching {
         this.task = BackgroundTask.of(
                 subscription.queue() + "-fetching", environment, new FailurePauses(SOON, BREAKER_POLL), this::adjust);
         Function<WayBack, HeldDeliveries> holders = way -> new HeldDeliveries(parts.reader(), way, task::wake);
+        WayBack inOrder = broker.capabilities().contains(Broker.Capability.SHARED_MESSAGES)
+                ? new WayBack.Together()
+                : new WayBack.WithPartition();
         this.handOver = subscription.isOrdered()
-                ? new OrderedHandOver(canPostpone(), holders, environment)
+                ? new OrderedHandOver(canPostpone(), () -> holders.apply(inOrder), environment)
                 : new SingleHandOver(subscription, canPostpone(), holders);
         this.stoppedAt = environment.nanoTime();
         gates.breaker().onChange(task::wake);

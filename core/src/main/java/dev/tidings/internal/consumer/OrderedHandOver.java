@@ -1,12 +1,13 @@
 package dev.tidings.internal.consumer;
 
 import dev.tidings.CircuitBreaker.State;
+import dev.tidings.internal.consumer.HandOver.Obstacles;
+import dev.tidings.internal.consumer.HandOver.Phase;
 import dev.tidings.internal.consumer.intake.HeldDeliveries;
-import dev.tidings.internal.consumer.intake.WayBack;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +26,18 @@ final class OrderedHandOver implements HandOver {
     private static final Duration LONGEST_RECALL = Duration.ofSeconds(30);
 
     private final boolean canPostpone;
-    private final Function<WayBack, HeldDeliveries> holders;
+    private final Supplier<HeldDeliveries> holders;
     private final Environment environment;
     private HeldDeliveries held;
     private Broker.@Nullable Consumption consumption;
     private long recalledAt;
 
     /** @param canPostpone if false, deliveries wait here for a circuit breaker */
-    OrderedHandOver(boolean canPostpone, Function<WayBack, HeldDeliveries> holders, Environment environment) {
+    OrderedHandOver(boolean canPostpone, Supplier<HeldDeliveries> holders, Environment environment) {
         this.canPostpone = canPostpone;
         this.holders = holders;
         this.environment = environment;
-        this.held = holders.apply(new WayBack.Together());
+        this.held = holders.get();
     }
 
     @Override
@@ -71,7 +72,7 @@ final class OrderedHandOver implements HandOver {
         }
         if (!isTimeToLeave(obstacles)) return;
         consumption = null;
-        held = holders.apply(new WayBack.Together()); // recalled deliveries stay recalled
+        held = holders.get(); // recalled deliveries stay recalled
         running.giveBack();
     }
 

@@ -12,6 +12,7 @@ import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.ConfigurationException;
 import dev.tidings.EventType;
+import dev.tidings.Ordering;
 import dev.tidings.ReplyType;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
@@ -21,9 +22,11 @@ import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.testkit.ForwardingBroker;
+import dev.tidings.testkit.ForwardingDelivery;
 import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.time.Duration;
@@ -31,8 +34,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +67,9 @@ class OnKafkaTest {
 
     @ReplyType("till.paid")
     record Paid(@Subject String receipt) {}
+
+    @EventType("race.lap")
+    record Lap(@Subject String runner, int number) {}
 
     record Claim(String id) {}
 
@@ -104,6 +112,56 @@ class OnKafkaTest {
     }
 
     @Test
+    void a_rebalance_waits_for_a_redelivered_message_that_blocks_nothing_in_the_store() {
+        var names = IntStream.range(0, 24).mapToObj(i -> "runner-" + i).toList();
+        var running = new AtomicInteger();
+        var finish = new CountDownLatch(1);
+        var deliveries = new CopyOnWriteArrayList<Delivery>();
+        var subscription = Subscription.of("laps").ordered(Ordering.SKIP).on(Lap.class, (message, tx) -> {
+            if (message.data().number() == 1) {
+                running.incrementAndGet();
+                finish.await();
+            }
+            handled.add(message.data().runner() + " " + message.data().number());
+        });
+        try (var first = started(service().broker(redelivering(deliveries)).subscribe(subscription))) {
+            for (var name : names) first.publisher().publish(new Lap(name, 1));
+            await().until(() -> running.get() == names.size());
+
+            try (var second = started(service().subscribe(subscription))) {
+                await().until(() -> !deliveries.stream().allMatch(Delivery::open));
+                for (var name : names) second.publisher().publish(new Lap(name, 2));
+                try {
+                    await().during(Duration.ofSeconds(4)).until(handled::isEmpty);
+                } finally {
+                    finish.countDown();
+                }
+
+                await().until(() -> handled.size() == 2 * names.size());
+                assertThat(names).allMatch(name -> handled.indexOf(name + " 1") < handled.indexOf(name + " 2"));
+            }
+        }
+    }
+
+    /** Flags each delivery, as after the stop of an earlier instance. */
+    private static Broker redelivering(List<Delivery> deliveries) {
+        return new ForwardingBroker(broker()) {
+            @Override
+            public Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver) {
+                return super.consume(queue, prefetch, delivery -> {
+                    deliveries.add(delivery);
+                    receiver.accept(new ForwardingDelivery(delivery) {
+                        @Override
+                        public boolean redelivered() {
+                            return true;
+                        }
+                    });
+                });
+            }
+        };
+    }
+
+    @Test
     void an_order_over_two_topics_is_refused() {
         var both = Subscription.of("both")
                 .ordered()
@@ -121,15 +179,20 @@ class OnKafkaTest {
         var after = before.on(
                 Closed.class, (message, tx) -> handled.add(message.data().fair()));
         var fairs = IntStream.range(0, 30).mapToObj(i -> "fair-" + i).toList();
-        try (var old = started(service().subscribe(before))) {
+        var old = started(service().subscribe(before));
+        try {
             old.publisher().publish(new Opened("first"));
             await().until(() -> handled.remove("opened"));
 
             try (var deployed = started(service().subscribe(after))) {
                 deployed.inTransaction(tx -> fairs.forEach(fair -> tx.publish(new Closed(fair))));
+                await().until(() -> !handled.isEmpty());
+                old.close(); // or it may take the stored messages again and again
 
                 await().untilAsserted(() -> assertThat(handled).containsExactlyInAnyOrderElementsOf(fairs));
             }
+        } finally {
+            old.close();
         }
     }
 

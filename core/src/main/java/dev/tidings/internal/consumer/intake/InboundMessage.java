@@ -219,7 +219,8 @@ public abstract sealed class InboundMessage {
 
         @Override
         public void done() {
-            delivery.ack();
+            if (custody == Custody.ADOPTED) held.wayBack().adopted(delivery);
+            else delivery.ack();
             held.settled(this);
         }
 
@@ -251,6 +252,7 @@ public abstract sealed class InboundMessage {
 
         @Override
         public void ended() {
+            held.wayBack().ended(delivery, custody == Custody.ADOPTED);
             if (custody == Custody.ADOPTED) held.adopted(-1);
             held.ended(this);
         }

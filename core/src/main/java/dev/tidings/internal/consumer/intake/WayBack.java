@@ -12,6 +12,36 @@ public sealed interface WayBack {
     /** Ends a delivery whose message the store has taken. */
     void postponed(InboundMessage message);
 
+    /** Settles a delivery whose attempts go on here, with a stored copy. */
+    default void adopted(Delivery delivery) {
+        delivery.ack();
+    }
+
+    /** Reports that this instance does nothing more with a delivery. */
+    default void ended(Delivery delivery, boolean wasAdopted) {}
+
+    /**
+     * As {@link Together}, but the broker may also close the deliveries of a partition and move it. It waits until each
+     * is settled, so that the next owner overtakes no running handler.
+     */
+    record WithPartition() implements WayBack {
+        @Override
+        public void giveBack(Delivery delivery) {}
+
+        @Override
+        public void postponed(InboundMessage message) {}
+
+        /** The next owner would not wait for the stored copy, so the delivery keeps the partition here. */
+        @Override
+        public void adopted(Delivery delivery) {}
+
+        @Override
+        public void ended(Delivery delivery, boolean wasAdopted) {
+            if (wasAdopted) delivery.ack();
+            else if (!delivery.open()) delivery.requeue();
+        }
+    }
+
     /** All deliveries return with their consumption. */
     record Together() implements WayBack {
         /** Alone it would come after later ones. */
