@@ -95,7 +95,7 @@ public final class KafkaBroker {
             return this;
         }
 
-        /** Sets whether Tidings creates missing topics (default true). Otherwise the start fails, and lists them. */
+        /** Sets whether Tidings creates missing topics (default true). Otherwise it reports them as refused. */
         public Builder createTopics(boolean createsTopics) {
             this.createsTopics = createsTopics;
             return this;
