@@ -26,6 +26,15 @@ class KafkaBrokerConfiguration {
         refuse("existing-queues", !settings.existingQueues().isEmpty(), "tidings.broker.topology=verify");
         refuse("existing-exchanges", !settings.existingExchanges().isEmpty(), "tidings.broker.topology=verify");
         refuse("priority", settings.priority() != null, "no priorities");
+        var environment = context.getEnvironment();
+        refuse(
+                "confirm-timeout",
+                environment.containsProperty("tidings.broker.confirm-timeout"),
+                "the producer's delivery.timeout.ms");
+        refuse(
+                "max-in-flight",
+                environment.containsProperty("tidings.broker.max-in-flight"),
+                "spring.kafka.producer.buffer-memory");
         return KafkaSettings.builder(properties, context).build();
     }
 

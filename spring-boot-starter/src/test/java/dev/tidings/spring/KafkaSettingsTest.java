@@ -115,6 +115,8 @@ class KafkaSettingsTest {
         "tidings.broker.ssl-bundle=kafka, spring.kafka.ssl.bundle",
         "tidings.broker.existing-exchanges=orders, topology=verify",
         "tidings.broker.postgres.url=jdbc:postgresql:queues, is not postgres",
+        "tidings.broker.confirm-timeout=1s, delivery.timeout.ms",
+        "tidings.broker.max-in-flight=1, buffer-memory",
         "tidings.broker.kafka.partitions=0, tidings.broker.kafka.partitions is 0",
         "spring.kafka.bootstrap-servers=, SPRING_KAFKA_BOOTSTRAP_SERVERS",
         "spring.kafka.consumer.bootstrap-servers=127.0.0.1:1, one cluster",
