@@ -11,6 +11,10 @@
   <name>Tidings: Kafka</name>
   <description>The broker port on Apache Kafka</description>
 
+  <properties>
+    <tests.priority>1</tests.priority>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>

@@ -1,11 +1,14 @@
 package dev.tidings.kafka;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
@@ -36,6 +40,7 @@ final class Supervisor {
     private final Registry registry;
     private final BackgroundTask task;
     private final List<Declaration> pending = new CopyOnWriteArrayList<>();
+    private final Map<Topology.Binding, Instant> wantedSince = new ConcurrentHashMap<>();
     private volatile Topology wanted = Topology.empty();
 
     // Only the task's thread uses these.
@@ -64,6 +69,7 @@ final class Supervisor {
 
     synchronized CompletionStage<Void> declare(Topology topology) {
         var declared = new CompletableFuture<Void>();
+        for (var binding : topology.bindings()) wantedSince.putIfAbsent(binding, Instant.now());
         wanted = wanted.and(topology);
         pending.add(new Declaration(topology, declared));
         task.wake();
@@ -168,16 +174,16 @@ final class Supervisor {
             var topic = present.get(binding.exchange());
             if (topic == null) continue;
             var startedOn = registry.startedOn(binding.queue(), topic.name());
-            if (startedOn == null) start(binding.queue(), topic);
+            if (startedOn == null) start(binding.queue(), topic, requireNonNull(wantedSince.get(binding)));
             else if (!startedOn.equals(topic.id())) startAgain(binding.queue(), topic);
         }
     }
 
     /** Takes the offsets before it looks again. So if several instances write, each start precedes the first write. */
-    private void start(String queue, Topic topic) {
+    private void start(String queue, Topic topic, Instant since) {
         var offsets = cluster.settings().beginsWithOldest()
                 ? cluster.topics().beginnings(topic.partitions())
-                : cluster.topics().ends(topic.partitions());
+                : cluster.topics().after(since, topic.partitions());
         cluster.registryLog().refresh();
         if (registry.startedOn(queue, topic.name()) == null) registry.start(queue, topic, offsets);
     }
@@ -201,12 +207,14 @@ final class Supervisor {
             if (own.isEmpty()) {
                 pending.remove(declared);
                 declared.done().complete(null);
-            } else
+            } else {
+                log.warn("topics are missing. {}", rights());
                 refuse(
                         declared,
                         own.values().stream()
                                 .map(BrokerCondition::toString)
                                 .collect(Collectors.joining("\n  ", "these topics:\n  ", "\n" + rights())));
+            }
         });
     }
 

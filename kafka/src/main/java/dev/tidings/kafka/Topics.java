@@ -3,6 +3,7 @@ package dev.tidings.kafka;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BrokerCondition;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -200,6 +201,15 @@ final class Topics {
     /** Returns the offsets up to which consumers can read: an open transaction ends them. */
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         return offsets(partitions, OffsetSpec.latest());
+    }
+
+    /** Returns the offset of the first record with a later time, or else the end. */
+    Map<TopicPartition, Long> after(Instant time, Collection<TopicPartition> partitions) {
+        var firsts = new HashMap<>(ends(partitions));
+        offsets(partitions, OffsetSpec.forTimestamp(time.toEpochMilli() + 1)).forEach((partition, offset) -> {
+            if (offset >= 0) firsts.merge(partition, offset, Math::min);
+        });
+        return firsts;
     }
 
     private Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) {

@@ -77,6 +77,21 @@ class KafkaBrokerTest {
     }
 
     @Test
+    void a_queue_gets_the_records_that_are_written_while_its_client_connects() {
+        try (var slow = SharedKafka.builder().build();
+                var other = SharedKafka.producer(Map.of())) {
+            slow.declare(names.topology());
+            write(other, "creates the topic");
+            write(other, "meanwhile");
+
+            slow.start();
+            consume(slow);
+
+            eventually().until(() -> received.texts().contains("meanwhile"));
+        }
+    }
+
+    @Test
     void the_mark_is_committed_before_a_record_is_delivered() {
         var marks = new CopyOnWriteArrayList<Long>();
         try (var broker = broker(builder -> builder);

@@ -15,6 +15,7 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ final class SharedTopic implements AfterEachCallback {
 
     Tidings start(UnaryOperator<Tidings.Builder> more) {
         var tidings = more.apply(Tidings.builder()
+                        .startTimeout(Patience.OF_CONTRACTS)
                         .source("urn:test:reader")
                         .broker(KafkaBroker.builder(SharedKafka.servers(), "reader")
                                 .partitions(partitions)
