@@ -2,7 +2,6 @@ package dev.tidings.kafka;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,11 +34,8 @@ final class BindingFilter {
     }
 
     /** A record of another program has no routing key, so each queue of its topic gets it. */
-    Verdict judge(ConsumerRecord<byte[], byte[]> record) {
-        var key = Records.routingKey(record);
-        return key == null
-                ? Verdict.DELIVER
-                : verdicts.computeIfAbsent(new Route(record.topic(), key), this::verdictOn);
+    Verdict judge(String topic, @Nullable String key) {
+        return key == null ? Verdict.DELIVER : verdicts.computeIfAbsent(new Route(topic, key), this::verdictOn);
     }
 
     private Verdict verdictOn(Route route) {

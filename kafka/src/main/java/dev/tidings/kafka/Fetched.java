@@ -2,6 +2,7 @@ package dev.tidings.kafka;
 
 import dev.tidings.spi.IncomingMessage;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /** The message of one record. */
 record Fetched(long offset, IncomingMessage message) {
@@ -9,9 +10,14 @@ record Fetched(long offset, IncomingMessage message) {
     private static final int OVERHEAD = 500;
 
     /** @param ownTopic stands for the default exchange */
-    static Fetched of(ConsumerRecord<byte[], byte[]> record, Topic topic, String queue, String ownTopic) {
+    static Fetched of(
+            ConsumerRecord<byte[], byte[]> record,
+            @Nullable String routingKey,
+            Topic topic,
+            String queue,
+            String ownTopic) {
         var exchange = topic.name().equals(ownTopic) ? "" : topic.name();
-        return new Fetched(record.offset(), Records.incoming(record, queue, exchange, topic.id()));
+        return new Fetched(record.offset(), Records.incoming(record, routingKey, queue, exchange, topic.id()));
     }
 
     long bytes() {

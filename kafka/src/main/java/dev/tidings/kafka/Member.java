@@ -109,9 +109,11 @@ final class Member implements ConsumerRebalanceListener {
             var wanted = new ArrayList<Fetched>(all.size());
             long to = all.getLast().offset() + 1;
             for (var record : all) {
-                var verdict = id.topic().equals(ownTopic) ? BindingFilter.Verdict.DELIVER : filter.judge(record);
+                var key = Records.routingKey(record);
+                var verdict =
+                        id.topic().equals(ownTopic) ? BindingFilter.Verdict.DELIVER : filter.judge(id.topic(), key);
                 if (verdict == BindingFilter.Verdict.DELIVER)
-                    wanted.add(Fetched.of(record, partition.topic(), queue, ownTopic));
+                    wanted.add(Fetched.of(record, key, partition.topic(), queue, ownTopic));
                 if (verdict != BindingFilter.Verdict.UNKNOWN) continue;
                 to = record.offset();
                 consumer.seek(id, to);

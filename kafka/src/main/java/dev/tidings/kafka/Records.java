@@ -42,17 +42,7 @@ final class Records {
     private static final String CHECKSUM = "tidings-crc32c";
 
     private static final Set<String> OURS = Set.of(
-            ROUTE,
-            CHECKSUM,
-            ID,
-            CORRELATION_ID,
-            REPLY_TO,
-            TYPE,
-            APP,
-            TIME,
-            Keys.TYPE,
-            ForeignRecords.KEY,
-            ForeignRecords.TOMBSTONE);
+            ID, CORRELATION_ID, REPLY_TO, TYPE, APP, TIME, Keys.TYPE, ForeignRecords.KEY, ForeignRecords.TOMBSTONE);
     private static final String ATTRIBUTE = "cloudEvents_";
     private static final String ATTRIBUTE_ON_KAFKA = "ce_";
 
@@ -116,13 +106,19 @@ final class Records {
         return Long.toHexString(checksum.getValue()).getBytes(UTF_8);
     }
 
-    /** Takes any record. The last of several headers with one name counts. */
+    /**
+     * Takes any record. The last of several headers with one name counts.
+     *
+     * @param routingKey the result of {@link #routingKey}
+     */
     static IncomingMessage incoming(
-            ConsumerRecord<byte[], byte[]> record, String queue, String exchange, String topicId) {
+            ConsumerRecord<byte[], byte[]> record,
+            @Nullable String routingKey,
+            String queue,
+            String exchange,
+            String topicId) {
         var body = record.value() == null ? new byte[0] : record.value();
-        var routingKey = routingKey(record);
-        if (routingKey != null)
-            return new IncomingMessage(queue, exchange, routingKey, own(headersOf(record, HeaderValues::read)), body);
+        if (routingKey != null) return new IncomingMessage(queue, exchange, routingKey, own(record), body);
         var properties = foreign(record, topicId);
         return new IncomingMessage(
                 queue, exchange, exchange.isEmpty() ? queue : exchange, properties, ConnectJson.value(body));
@@ -132,6 +128,7 @@ final class Records {
             ConsumerRecord<byte[], byte[]> record, Function<byte[], Object> reader) {
         var headers = new HashMap<String, Object>();
         for (var header : record.headers()) {
+            if (header.key().equals(ROUTE) || header.key().equals(CHECKSUM)) continue;
             var name = renamed(header.key(), ATTRIBUTE_ON_KAFKA, ATTRIBUTE);
             if (header.value() == null) headers.remove(name);
             else headers.put(name, reader.apply(header.value()));
@@ -139,9 +136,8 @@ final class Records {
         return headers;
     }
 
-    private static MessageProperties own(Map<String, Object> headers) {
-        headers.remove(ROUTE);
-        headers.remove(CHECKSUM);
+    private static MessageProperties own(ConsumerRecord<byte[], byte[]> record) {
+        var headers = headersOf(record, HeaderValues::read);
         return new MessageProperties(
                 take(headers, CONTENT_TYPE),
                 take(headers, CONTENT_ENCODING),

@@ -132,7 +132,8 @@ final class TemporaryReader extends QueueReader {
             var all = records.records(id);
             var wanted = all.stream()
                     .filter(record -> isWanted(record, address))
-                    .map(record -> Fetched.of(record, partition.topic(), queue, replies.name()))
+                    .map(record ->
+                            Fetched.of(record, Records.routingKey(record), partition.topic(), queue, replies.name()))
                     .toList();
             dispatcher.change(() -> partition.fetched(wanted, all.getLast().offset() + 1));
         }

@@ -45,7 +45,7 @@ class RecordsTest {
     private static IncomingMessage read(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers) {
         var record = new ConsumerRecord<byte[], byte[]>(topic, 2, 9, key, value);
         for (var header : headers) record.headers().add(header);
-        return Records.incoming(record, "billing", topic, "T");
+        return Records.incoming(record, Records.routingKey(record), "billing", topic, "T");
     }
 
     private static @Nullable String subjectOf(byte @Nullable [] key) {
