@@ -298,8 +298,7 @@ public interface Subscription {
      * instance at a time. Needs a store.
      *
      * <p>An unreadable message has no known subject, and blocks nothing. One of an unknown type keeps its place. With
-     * {@link Ordering#SKIP}, later messages can also overtake a redelivered one, if its instance dies, loses the
-     * broker, or is still handling it 30 seconds into a pause.
+     * {@link Ordering#SKIP}, a message also counts as failed when it has lost its instance three times.
      *
      * @param ordering default {@link Ordering#NONE}
      */

@@ -29,6 +29,15 @@ final class PostgresUnhandled implements UnhandledMessages {
         on conflict (queue, source, message_id) do nothing
         returning id, claim""";
 
+    /** Only once, so that the deaths of a poison message are counted afterwards. */
+    private static final String TAKE_OVER = """
+            update {schema}.unhandled
+               set due_at = clock_timestamp() + ? * interval '1 ms', claim = claim + 1, attempts = attempts + 1,
+                   ended = attempts
+             where queue = ? and source = ? and message_id = ? and not blocks and reason is null and attempts <= 1
+               and not {schema}.inbox_knows(queue, source, message_id)
+            returning id, claim, attempts""";
+
     /** A body that nobody could read does not prove that another body with its id is a duplicate. */
     private static final String FREE_ID = """
             update {schema}.unhandled set source = null, message_id = null, time = null
@@ -43,6 +52,7 @@ final class PostgresUnhandled implements UnhandledMessages {
     private final Database database;
     private final Sequences sequences;
     private final String store;
+    private final String takeOver;
     private final String freeId;
     private final String alone;
     private final String isBlocked;
@@ -51,6 +61,7 @@ final class PostgresUnhandled implements UnhandledMessages {
         this.database = database;
         this.sequences = sequences;
         this.store = schema.in(STORE);
+        this.takeOver = schema.in(TAKE_OVER);
         this.freeId = schema.in(FREE_ID);
         this.alone = schema.in(ALONE);
         this.isBlocked = schema.in(IS_BLOCKED);
@@ -64,6 +75,21 @@ final class PostgresUnhandled implements UnhandledMessages {
     @Override
     public @Nullable Claimed begin(UnhandledMessage message, Duration lease) throws SQLException {
         return inOrder(message, connection -> insert(connection, message, KeptState.begun(lease)));
+    }
+
+    @Override
+    public @Nullable Claimed takeOver(UnhandledMessage message, Duration lease) throws SQLException {
+        return database.<@Nullable Claimed>call(connection -> {
+            try (var statement = connection.prepareStatement(takeOver)) {
+                statement.setLong(1, lease.toMillis());
+                bindKey(statement, 1, message);
+                try (var row = statement.executeQuery()) {
+                    return row.next()
+                            ? new Claimed(row.getLong(1), row.getLong(2), message, row.getInt(3), 0, false, null)
+                            : null;
+                }
+            }
+        });
     }
 
     @Override

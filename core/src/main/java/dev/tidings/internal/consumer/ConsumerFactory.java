@@ -73,7 +73,7 @@ final class ConsumerFactory {
                 : new ReturnReader(subscription, unhandled.returns(), reader, gates, environment);
         if (returns != null) returnReaders.add(returns);
         var once = subscription.isOnce() ? memory : null;
-        var receiver = new IdempotentReceiver(queue, subscription.isBlocking(), parts.unitOfWork(), once, unhandled);
+        var receiver = new IdempotentReceiver(queue, subscription.ordering(), parts.unitOfWork(), once, unhandled);
         var postponement = unhandled == null || (subscription.isOrdered() && !subscription.isBlocking())
                 ? null
                 : new Postponement(subscription.isBlocking(), once, unhandled.messages());

@@ -73,6 +73,7 @@ final class MessageProcessor {
     void process(InboundMessage message) {
         var run = new Run(message);
         while (run.goesOn()) {}
+        if (run.owesAck) message.done();
     }
 
     /** The place of a message between its attempts. */
@@ -96,6 +97,9 @@ final class MessageProcessor {
         private int attempt;
         private int waits;
         private int errors;
+
+        /** The delivery holds the place of its stored copy in the order, also for the next instance. */
+        private boolean owesAck;
 
         private Run(InboundMessage message) {
             this.place = message.claim() == null ? Place.HERE : Place.STORE;
@@ -152,8 +156,9 @@ final class MessageProcessor {
                     yield false;
                 }
                 case AttemptOutcome.Stored(var claim) -> {
-                    if (postponement == null) message.adopted();
-                    message.done();
+                    owesAck = postponement == null;
+                    if (owesAck) message.adopted();
+                    else message.done();
                     message = requireNonNull(returns).adopt(claim);
                     attempt = message.attempt();
                     place = postponement == null ? Place.PAST_THE_GATES : Place.STORE;
@@ -199,6 +204,7 @@ final class MessageProcessor {
         private boolean mayWaitHere() {
             boolean waitsInStore = place == Place.STORE && gates.areShut();
             if (!waitsInStore && !gates.stopping().begun()) return true;
+            owesAck = false; // it returns with its consumption
             message.giveBack();
             return false;
         }

@@ -22,6 +22,16 @@ public interface UnhandledMessages {
     Claimed begin(UnhandledMessage message, Duration lease) throws SQLException;
 
     /**
+     * Claims a message that {@link #begin} has stored, and ends the former claim. The former attempt counts, but not as
+     * a death. Optional.
+     *
+     * @return null if the message is not here, has taken effect, has failed, or has had a second attempt
+     */
+    default @Nullable Claimed takeOver(UnhandledMessage message, Duration lease) throws SQLException {
+        return null;
+    }
+
+    /**
      * Stores a message that must wait for an earlier one of its subject.
      *
      * @return false if no earlier one waits any more; the message is not stored then

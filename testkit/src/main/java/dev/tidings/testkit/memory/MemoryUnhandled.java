@@ -100,6 +100,22 @@ final class MemoryUnhandled implements UnhandledMessages, Returns {
     }
 
     @Override
+    public @Nullable Claimed takeOver(UnhandledMessage message, Duration lease) {
+        database.lock();
+        try {
+            var key = message.key();
+            if (key == null || !isWaiting(key) || handled.contains(MessageIdentity.of(key))) return null;
+            var row = requireNonNull(rows.get(ids.get(MessageIdentity.of(key))));
+            if (row.blocks() || row.failure != null || row.attempts > 1) return null;
+            row.ended = row.attempts;
+            row.claimedUntil(database.now().plus(lease));
+            return new Claimed(row.id, row.token, message, row.attempts, 0, false, null);
+        } finally {
+            database.unlock();
+        }
+    }
+
+    @Override
     public boolean waitBehind(UnhandledMessage message) {
         database.lock();
         try {

@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer.intake;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
+import dev.tidings.Ordering;
 import dev.tidings.StoreException;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
@@ -54,6 +55,7 @@ public final class IdempotentReceiver {
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
     private final String queue;
+    private final Ordering ordering;
     private final boolean blocking;
     private final UnitOfWork unitOfWork;
     private final @Nullable Memory memory;
@@ -71,18 +73,18 @@ public final class IdempotentReceiver {
     }
 
     /**
-     * @param blocking whether a stored message holds up later ones of its subject
      * @param memory null if messages are handled at least once
      * @param unhandled null without a store
      */
     public IdempotentReceiver(
             String queue,
-            boolean blocking,
+            Ordering ordering,
             UnitOfWork unitOfWork,
             @Nullable Memory memory,
             @Nullable Unhandled unhandled) {
         this.queue = queue;
-        this.blocking = blocking;
+        this.ordering = ordering;
+        this.blocking = ordering == Ordering.BLOCK;
         this.unitOfWork = unitOfWork;
         this.memory = memory;
         this.unhandled = unhandled;
@@ -123,7 +125,7 @@ public final class IdempotentReceiver {
         if (early != null && early.isUnseen(inbound, sought.key(), memory.looks())) return begin(inbound, message);
         return switch (fromStore(() -> memory.looks().look(sought, early))) {
             case SEEN -> skipDuplicate(inbound, message);
-            case WAITING -> isCorrection(inbound) ? admit(inbound, message) : skipStored(message);
+            case WAITING -> isCorrection(inbound) ? admit(inbound, message) : takeOverOrSkip(inbound, message);
             case FORGOTTEN -> tooOld(message);
             case BLOCKED -> waitsBehind(inbound, message) ? SKIP : begin(inbound, message);
             case UNSEEN -> begin(inbound, message);
@@ -155,9 +157,17 @@ public final class IdempotentReceiver {
         var store = unhandled;
         if (store == null || !inbound.redelivered()) return HANDLE;
         var claim = fromStore(() -> store.messages().begin(inbound.unhandled(blocking), ReturnReader.LEASE));
-        if (claim == null) return skipStored(message);
+        if (claim == null) return takeOverOrSkip(inbound, message);
         log.info("message redelivered, {}; the store counts its attempts from now on", message);
         return new Admission.Stored(claim);
+    }
+
+    /** Later messages do not wait for a stored copy that blocks nothing. So its first attempt moves with the delivery. */
+    private Admission takeOverOrSkip(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        var store = unhandled;
+        if (store == null || ordering != Ordering.SKIP || !inbound.redelivered()) return skipStored(message);
+        var claim = fromStore(() -> store.messages().takeOver(inbound.unhandled(false), ReturnReader.LEASE));
+        return claim == null ? skipStored(message) : new Admission.Stored(claim);
     }
 
     private boolean waitsBehind(InboundMessage inbound, Message<?> message) throws InterruptedException {

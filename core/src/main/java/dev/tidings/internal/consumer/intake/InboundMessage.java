@@ -219,8 +219,7 @@ public abstract sealed class InboundMessage {
 
         @Override
         public void done() {
-            if (custody == Custody.ADOPTED) held.wayBack().adopted(delivery);
-            else delivery.ack();
+            delivery.ack();
             held.settled(this);
         }
 
@@ -252,7 +251,7 @@ public abstract sealed class InboundMessage {
 
         @Override
         public void ended() {
-            held.wayBack().ended(delivery, custody == Custody.ADOPTED);
+            held.wayBack().ended(delivery);
             if (custody == Custody.ADOPTED) held.adopted(-1);
             held.ended(this);
         }

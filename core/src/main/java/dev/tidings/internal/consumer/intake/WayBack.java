@@ -12,13 +12,8 @@ public sealed interface WayBack {
     /** Ends a delivery whose message the store has taken. */
     void postponed(InboundMessage message);
 
-    /** Settles a delivery whose attempts go on here, with a stored copy. */
-    default void adopted(Delivery delivery) {
-        delivery.ack();
-    }
-
     /** Reports that this instance does nothing more with a delivery. */
-    default void ended(Delivery delivery, boolean wasAdopted) {}
+    default void ended(Delivery delivery) {}
 
     /**
      * As {@link Together}, but the broker may also close the deliveries of a partition and move it. It waits until each
@@ -31,14 +26,9 @@ public sealed interface WayBack {
         @Override
         public void postponed(InboundMessage message) {}
 
-        /** The next owner would not wait for the stored copy, so the delivery keeps the partition here. */
         @Override
-        public void adopted(Delivery delivery) {}
-
-        @Override
-        public void ended(Delivery delivery, boolean wasAdopted) {
-            if (wasAdopted) delivery.ack();
-            else if (!delivery.open()) delivery.requeue();
+        public void ended(Delivery delivery) {
+            if (!delivery.open()) delivery.requeue();
         }
     }
 

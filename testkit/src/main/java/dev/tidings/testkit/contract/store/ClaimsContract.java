@@ -12,8 +12,10 @@ import static dev.tidings.testkit.contract.store.UnhandledSteps.failure;
 import static dev.tidings.testkit.contract.store.UnhandledSteps.message;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.tidings.spi.store.Claimed;
+import dev.tidings.spi.store.UnhandledMessage;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,6 +118,31 @@ interface ClaimsContract {
         assertThat(suspect.deaths()).isEqualTo(1);
         assertThat(steps().returns().failed(suspect, failure(Duration.ZERO))).isTrue();
         assertThat(steps().claimOne().deaths()).isZero();
+    }
+
+    @Test
+    default void a_first_attempt_is_taken_over_once_and_its_former_claim_ends() throws Exception {
+        var messages = fixture().store().unhandled().messages();
+        var message = message("m1");
+        var method = messages.getClass().getMethod("takeOver", UnhandledMessage.class, Duration.class);
+        assumeFalse(method.isDefault(), "the store lacks this optional method");
+        var begun = requireNonNull(messages.begin(message, StoreSteps.LONG));
+
+        assertThat(messages.takeOver(message, AT_ONCE)).isNotNull();
+
+        assertThat(steps().settle(begun)).isFalse();
+        assertThat(messages.takeOver(message, AT_ONCE)).isNull();
+        assertThat(eventuallySuspect()).returns(3, Claimed::attempts).returns(1, Claimed::deaths);
+    }
+
+    @Test
+    default void a_failed_or_unknown_message_is_not_taken_over() throws Exception {
+        var messages = fixture().store().unhandled().messages();
+        var message = message("m1");
+        messages.store(message, failure(StoreSteps.LONG));
+
+        assertThat(messages.takeOver(message, AT_ONCE)).isNull();
+        assertThat(messages.takeOver(message("m2"), AT_ONCE)).isNull();
     }
 
     @Test

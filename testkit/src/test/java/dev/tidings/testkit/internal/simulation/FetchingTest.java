@@ -238,6 +238,17 @@ class FetchingTest {
     }
 
     @Test
+    void a_second_crash_lets_no_message_overtake_a_redelivered_one() {
+        var slow = redeliverThree(subscription(), ofMinutes(10));
+        stage.until(() -> stage.begun().size() == 2);
+
+        slow.kill();
+
+        stage.until(() -> stage.opened().size() == 3);
+        assertThat(times()).isEqualTo(upTo(3));
+    }
+
+    @Test
     void a_stop_lets_no_message_overtake_a_redelivered_one() {
         var slow = redeliverThree(subscription().maxPerSecond(1), ofSeconds(2));
         stage.until(() -> inStore() == 1);
