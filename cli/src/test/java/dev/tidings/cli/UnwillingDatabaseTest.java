@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A database refuses the work of a verb. Each refusal has its own text and remedy, without a stack trace or a password.
  */
 @ExtendWith(Parts.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class UnwillingDatabaseTest {
 
     private static final String SECRET = "geheim";

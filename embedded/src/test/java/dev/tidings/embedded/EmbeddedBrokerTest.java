@@ -81,7 +81,6 @@ class EmbeddedBrokerTest {
     }
 
     @Test
-    @Tag("sample")
     void confirmed_messages_survive_a_killed_process() throws Exception {
         QueueClient publisher;
         try (var child = ChildJvm.running(BrokerProcess.class, directory)) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A subscription whose handlers call a service that does not work. */
-@Tag("faults")
+@Tag("release-large")
 class CircuitBreakerTest {
 
     private static final String QUEUE = "moves.queue";

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches for due rows do not read later ones. */
-@Tag("faults")
+@Tag("release-large")
 class DueSearchCostTest {
 
     private static final int MANY = 20_000;

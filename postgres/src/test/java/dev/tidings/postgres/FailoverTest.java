@@ -99,6 +99,7 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_projection_continues_with_the_events_of_a_promoted_standby() throws Exception {
         try (var mover = Mover.projecting(servers.pool(TO_PRIMARY))) {
             mover.append(1, 3);
@@ -116,6 +117,7 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_projection_works_on_a_promoted_standby_that_has_not_heard_of_it() throws Exception {
         servers.cutOffStandby();
         try (var mover = Mover.projecting(servers.pool(TO_PRIMARY))) {
@@ -130,6 +132,7 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_running_service_follows_a_move_that_copies_no_sequences() throws Exception {
         try (var mover = Mover.projecting(servers.pool(TO_PRIMARY))) {
             mover.append(1, 50);
@@ -151,6 +154,7 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_pool_that_has_moved_to_the_standby_returns_to_the_primary() throws Exception {
         var pool = servers.pool("");
         var store = PostgresStore.of(pool);
@@ -173,6 +177,7 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_store_that_runs_no_service_reads_from_a_standby() throws Exception {
         servers.cutOffStandby();
         servers.stopPrimary();

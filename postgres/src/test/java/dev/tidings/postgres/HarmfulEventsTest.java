@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Events that could block a projection, with the real driver and server (H47). */
-@Tag("faults")
+@Tag("release-large")
 class HarmfulEventsTest extends ThreeMoves {
 
     /** An append refuses so much data, but an import with SQL does not. */

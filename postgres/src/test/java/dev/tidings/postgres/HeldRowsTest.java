@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** H33: held rows cost little, and each of them leaves in the end. */
-@Tag("faults")
+@Tag("release-large")
 class HeldRowsTest {
 
     private static final int SUBJECTS = 5;

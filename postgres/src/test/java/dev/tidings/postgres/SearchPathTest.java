@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The search path of Tidings' functions, with which a user's trigger finds its tables. */
-@Tag("faults")
+@Tag("release-large")
 class SearchPathTest {
 
     @RegisterExtension

@@ -30,7 +30,7 @@ class AttentionTest {
     final Harbour harbour = new Harbour();
 
     @Test
-    @Tag("faults")
+    @Tag("release-large")
     void a_stuck_saga_shows_attention_until_it_continues() {
         database.under(harbour.application(), POOL).run(context -> {
             awaitUp(context);
@@ -77,7 +77,7 @@ class AttentionTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("release-large")
     void an_unreachable_store_shows_attention_without_delay() {
         database.under(harbour.application(), POOL).run(context -> {
             awaitUp(context);

@@ -29,7 +29,7 @@ import org.springframework.core.io.support.SpringFactoriesLoader.FailureHandler;
 
 /** An unusable database is explained in three lines, with a remedy. */
 @ExtendWith(OutputCaptureExtension.class)
-@Tag("faults")
+@Tag("release-large")
 class DatabaseFaultsTest {
 
     @RegisterExtension

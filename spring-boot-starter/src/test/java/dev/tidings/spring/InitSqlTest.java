@@ -14,7 +14,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** {@code spring.flyway.init-sqls} chooses the owner of the store's tables, as it does for the application's. */
-@Tag("faults")
+@Tag("release-large")
 class InitSqlTest {
 
     private static final String OWNERS = """

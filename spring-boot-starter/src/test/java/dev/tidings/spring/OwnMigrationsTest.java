@@ -18,7 +18,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoC
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** The application's own migrations and scripts run before Tidings checks its tables. */
-@Tag("faults")
+@Tag("release-large")
 class OwnMigrationsTest {
 
     @RegisterExtension

@@ -26,7 +26,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** How the store gets its tables, and the errors without them. */
-@Tag("faults")
+@Tag("release-large")
 class StoreTablesTest {
 
     @RegisterExtension

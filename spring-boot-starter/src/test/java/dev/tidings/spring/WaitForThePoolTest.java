@@ -28,7 +28,7 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A wait for the pool counts for a handler's timeout only while the handler holds another connection. */
-@Tag("faults")
+@Tag("release-large")
 class WaitForThePoolTest {
 
     private static final int POOL = 4;

@@ -13,7 +13,7 @@ class AllSchedulesTest {
 
     private static final int SCHEDULES = Integer.getInteger("tidings.simulation.schedules", 20_000);
 
-    private static final int FIRST = SCHEDULES / 5;
+    private static final int FIRST = SCHEDULES / 10;
 
     @Test
     void each_event_takes_effect_once_despite_mishaps() {

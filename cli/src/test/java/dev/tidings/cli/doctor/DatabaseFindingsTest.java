@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Parts.Extension.class)
-@Tag("faults")
+@Tag("release-large")
 class DatabaseFindingsTest {
 
     private static final Duration LEASE = Duration.ofMinutes(10);

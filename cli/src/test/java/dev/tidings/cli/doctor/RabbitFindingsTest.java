@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-large")
 class RabbitFindingsTest {
 
     private final RabbitNode node = RabbitNode.shared();

@@ -41,7 +41,7 @@ import org.springframework.core.env.MapPropertySource;
 
 /** Logins at a RabbitMQ that demands a certificate of each client. Of these, only {@code known} names a user. */
 @Tag("rabbitmq")
-@Tag("faults")
+@Tag("release-large")
 class BrokerSecretsTest {
 
     private static final String DEFINITIONS = """

@@ -57,7 +57,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /** With Boot's tracing, the log, the current span and the published messages name the same trace. */
-@Tag("faults")
+@Tag("release-large")
 class BootTracingTest {
 
     private static final String CALLERS = "4bf92f3577b34da6a3ce929d0e0e4736";

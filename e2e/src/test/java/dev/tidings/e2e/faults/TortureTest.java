@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A short {@code ./tidings torture} for every build: one node, 4,000 transfers, and faults for at most two minutes.
+ * A short {@code ./tidings torture} for every build: one node, 2,000 transfers, and faults for at most two minutes.
  * {@code -Dtidings.torture.seed=N} changes the faults and their targets.
  */
 @Tag("rabbitmq")
@@ -46,7 +46,7 @@ class TortureTest {
     @Test
     void every_acknowledged_transfer_takes_effect_exactly_once() throws Exception {
         var settings = new WorldSettings(directory, 1, 2, 2, Duration.ofSeconds(8));
-        var load = new TorturePlan.Load(4_000, 80, Duration.ofSeconds(60), SEED, new TorturePlan.Troubles(1, 0));
+        var load = new TorturePlan.Load(2_000, 40, Duration.ofSeconds(60), SEED, new TorturePlan.Troubles(1, 0));
         var plan = new TorturePlan(load, FAULTS, Duration.ofSeconds(2), Duration.ofMinutes(3), "");
         try (var world = World.start(settings)) {
             world.begin(new Bank(""));

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The program of docs/guide/getting-started.md does what the page says. */
-@Tag("faults")
+@Tag("release-examples")
 class GettingStartedTest extends WelcomePageTest {
 
     @Test

@@ -45,7 +45,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Runs the code of docs/guide/publishing.md and handling.md, with an in-memory broker and a real database. */
-@Tag("faults")
+@Tag("release-examples")
 class SpringGuideTest {
 
     @EventType("customer.registered")

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./tidings demo --transport postgres}. */
-@Tag("faults")
+@Tag("release-examples")
 class DemoOnPostgresTest {
 
     private static Demo demo;

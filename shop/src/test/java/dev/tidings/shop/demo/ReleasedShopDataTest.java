@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,8 +39,14 @@ class ReleasedShopDataTest {
             "pending", "CONFIRMED",
             "doomed", "REJECTED");
 
+    @Test
+    void the_shop_opens_the_oldest_data(@TempDir Path directory) throws Exception {
+        the_shop_shows_the_data_of_a_release_and_ends_its_orders("5072611", directory);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e"})
+    @Tag("release-versions")
+    @ValueSource(strings = {"9e1fd961", "afad1c8e"})
     void the_shop_shows_the_data_of_a_release_and_ends_its_orders(String release, @TempDir Path directory)
             throws Exception {
         var files = Path.of("..", "compatibility", release);

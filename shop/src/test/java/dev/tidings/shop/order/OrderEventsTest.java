@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The events of orders, as the HTTP API shows them. */
 @ExtendWith(World.Extension.class)
-@Tag("faults")
+@Tag("release-examples")
 class OrderEventsTest {
 
     private final World world;

@@ -34,7 +34,7 @@ import org.springframework.test.jdbc.JdbcTestUtils;
 @SpringBootTest(webEnvironment = RANDOM_PORT, properties = "spring.config.name=shop,user-service")
 @ContextConfiguration(initializers = ServiceDatabase.class)
 @AutoConfigureTidings
-@Tag("faults")
+@Tag("release-examples")
 class RegistrationTest {
 
     private static final String A = "a".repeat(64);

@@ -14,7 +14,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 
 /** The application of docs/guide/getting-started-spring.md does what the page says. */
-@Tag("faults")
+@Tag("release-examples")
 class WelcomeApplicationTest extends WelcomePageTest {
 
     @Test

@@ -136,6 +136,7 @@ class SagaCrashTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_saga_survives_every_crash() throws Exception {
         tell(TidingsTest.inMemory().interleavings(4).check(scenario(ofSeconds(30), 1)));
     }
@@ -146,6 +147,7 @@ class SagaCrashTest {
     }
 
     @Test
+    @Tag("release-large")
     void a_saga_with_short_timeouts_survives_every_crash() throws Exception {
         tell(TidingsTest.inMemory().interleavings(4).check(scenario(Duration.ofMillis(400), 1)));
     }

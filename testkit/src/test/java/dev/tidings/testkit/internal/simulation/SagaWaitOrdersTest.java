@@ -32,7 +32,7 @@ class SagaWaitOrdersTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("faults")
+    @Tag("release-large")
     void each_order_has_one_outcome_in_the_other_definitions_too(Pace pace) {
         for (int shift = 1; shift < Shape.values().length; shift++) check(pace, shift);
     }
