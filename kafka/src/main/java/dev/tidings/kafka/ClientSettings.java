@@ -45,6 +45,8 @@ final class ClientSettings {
         completeProducer();
         completeConsumer();
         this.admin.put("request.timeout.ms", (int) PATIENCE.toMillis() / 2); // leaves time to ask another node
+        // Its own return to the bootstrap servers has no pause, and floods the log. Supervisor replaces the client.
+        this.admin.putIfAbsent("metadata.recovery.strategy", "none");
         this.admin.put("default.api.timeout.ms", (int) PATIENCE.toMillis());
     }
 

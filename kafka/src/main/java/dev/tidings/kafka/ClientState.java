@@ -34,7 +34,7 @@ final class ClientState {
     }
 
     synchronized void disconnected(String reason) {
-        if (isConnected()) log.warn("Kafka does not answer; retrying: {}", reason);
+        if (isConnected()) log.warn("disconnected from Kafka; retrying: {}", reason);
         if (!(status instanceof BrokerStatus.Stopped)) status = new BrokerStatus.Disconnected(reason);
     }
 

@@ -45,6 +45,11 @@ final class Cluster implements AutoCloseable {
         return admin.get();
     }
 
+    /** Lets the next call begin with the bootstrap servers, because all nodes may have new addresses. */
+    void discardAdmin() {
+        admin.discard();
+    }
+
     OnDemand<KafkaProducer<byte[], byte[]>> producer() {
         return producer;
     }

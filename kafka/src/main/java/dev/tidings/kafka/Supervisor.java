@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,6 +88,10 @@ final class Supervisor {
             return SOON;
         } catch (KafkaException | ConfigurationException e) {
             var reason = Calls.reasonOf(e);
+            if (e instanceof TimeoutException) {
+                if (!cluster.state().isConnected()) cluster.discardAdmin();
+                reason = "Kafka at " + cluster.settings().servers() + " does not answer: " + reason;
+            }
             cluster.state().disconnected(reason);
             if (Calls.isOutage(e)) return BEAT;
             var condition = new BrokerCondition(

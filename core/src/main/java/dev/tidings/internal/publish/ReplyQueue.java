@@ -89,7 +89,9 @@ final class ReplyQueue implements TemporaryConsumer {
         }
         if (isClosed) throw notSent(command, "Tidings is closed");
         if (address == null)
-            throw notSent(command, "the broker has not created the queue " + NAME + " in time; see the log");
+            throw notSent(
+                    command,
+                    "the broker is not connected, or has not created the queue " + NAME + " in time; see the log");
         return address;
     }
 

@@ -39,7 +39,9 @@ final class LaneOwners implements Check {
                             "These instances take them within seconds. Check again. If it remains, see the services' logs.")
                     .saying("No instance owns " + Sentences.count(lanes.size(), "lane") + " of the outbox.")
                     .asWarning());
-        var remedy = "Start a service of this schema. Its messages stay in the outbox until one runs.";
+        var remedy =
+                "Start a service of this schema. If one runs, check its connection to the broker. Its messages stay in"
+                        + " the outbox meanwhile.";
         var nobody = "no instance relays";
         long pending = tables.outbox().pending();
         return List.of(
