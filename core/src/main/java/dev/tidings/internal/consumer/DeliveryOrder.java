@@ -4,7 +4,6 @@ import dev.tidings.internal.consumer.concurrency.SubjectOrder;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.spi.Environment;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Decides when the deliveries of a consumer reach its handlers. Each kind of order has one. Thread-safe. */
 sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubject, EarlierFirst {
@@ -40,13 +39,7 @@ sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubjec
         private final SubjectOrder<InboundMessage> lines;
 
         private BySubject(Consumer<InboundMessage> workers) {
-            this.lines = new SubjectOrder<>(BySubject::subjectOf, InboundMessage::open, workers);
-        }
-
-        /** Decodes the message before a worker takes it, because its subject decides its place in the order. */
-        private static @Nullable String subjectOf(InboundMessage inbound) {
-            var message = inbound.content().message();
-            return message == null ? null : message.subject();
+            this.lines = new SubjectOrder<>(InboundMessage::subject, InboundMessage::open, workers);
         }
 
         @Override

@@ -1,9 +1,12 @@
 package dev.tidings.e2e.moving;
 
+import static dev.tidings.Place.field;
 import static dev.tidings.Place.header;
 import static dev.tidings.Place.messageId;
 import static dev.tidings.Place.routingKey;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.acme.Gift;
 import com.acme.Order;
@@ -93,6 +96,34 @@ class OddRecordsTest {
                 assertThat(topic.next().subject()).isEqualTo("removed");
             }
         }
+    }
+
+    @Test
+    void a_record_without_a_type_holds_up_its_key() throws Exception {
+        var tidings = topic.read(byTopic().typeFrom(header("type")));
+
+        topic.send(topic.record("7", ORDER));
+        for (var key : List.of("7", "8")) {
+            var typed = topic.record(key, ORDER);
+            typed.headers().add("type", "order.placed".getBytes(UTF_8));
+            topic.send(typed);
+        }
+
+        assertThat(topic.next().subject()).isEqualTo("8");
+        await().until(() -> tidings.retries().status(UnhandledFilter.ALL).behind() == 1);
+        tidings.deadLetters().discard(UnhandledFilter.ALL, "not needed");
+        assertThat(topic.next().subject()).isEqualTo("7");
+    }
+
+    @Test
+    void a_corrected_record_may_have_another_subject_than_its_key() throws Exception {
+        var tidings = topic.read(byTopic().subjectFrom(field("customerId")));
+        topic.send(topic.record("customer-7", "<order/>"));
+        var letter = SharedTopic.deadLetters(tidings, 1).getFirst();
+
+        tidings.deadLetters().replay(letter.id(), ORDER.getBytes(UTF_8));
+
+        assertThat(topic.next().subject()).isEqualTo("7");
     }
 
     @Test

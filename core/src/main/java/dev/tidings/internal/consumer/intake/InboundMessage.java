@@ -152,13 +152,20 @@ public abstract sealed class InboundMessage {
         return read.isPersonal() ? reader.readAgain(withAttributes(), transaction) : requireNonNull(read.message());
     }
 
+    /** Decodes the message for its place in the order. An unreadable record still has its key. */
+    public final @Nullable String subject() {
+        var message = content().message();
+        return message == null ? ForeignRecords.keyOf(incoming()) : message.subject();
+    }
+
     /** Returns the message as the store keeps it. */
     public final UnhandledMessage unhandled(boolean blocking) {
         var message = content().message();
         if (message != null) return UnhandledMessage.of(incoming(), message, blocking);
-        if (translated == null) return UnhandledMessage.unreadable(incoming());
-        var known = translated.properties();
-        return new UnhandledMessage(incoming(), null, known.type(), null, known.correlationId(), false);
+        var known = withAttributes().properties();
+        var subject = subject();
+        return new UnhandledMessage(
+                incoming(), null, known.type(), subject, known.correlationId(), blocking && subject != null);
     }
 
     /**

@@ -163,7 +163,9 @@ public final class MessageReader {
         var key = InboxKey.of(kept.queue(), message);
         if (!isBare && kept.key() != null && !kept.key().equals(key))
             throw another("id, source or time", inWords(kept.key()), inWords(key));
-        if (kept.blocks() && !Objects.equals(kept.subject(), message.subject()))
+        // An unreadable record has waited under its key, which need not be its subject.
+        boolean isUnderKey = kept.key() == null && ForeignRecords.isOne(kept.incoming());
+        if (kept.blocks() && !isUnderKey && !Objects.equals(kept.subject(), message.subject()))
             throw another("subject", kept.subject(), message.subject());
     }
 

@@ -88,11 +88,11 @@ public final class Postponement {
         }
     }
 
-    /** Skips an unreadable message. It has no place in an order, and the store could not recognize its copy. */
+    /** The store could not recognize the copy of an unreadable message. Others may pass one that has no subject. */
     @SuppressWarnings("CatchingUnchecked") // each reserved delivery must be settled
     private boolean hasMoved(InboundMessage inbound) {
         try {
-            return inbound.content().message() == null || move(inbound, 0) == null;
+            return inbound.content().message() == null ? inbound.subject() == null : move(inbound, 0) == null;
         } catch (Throwable e) {
             log.debug("message not postponed, {}: {}", inbound, LogText.of(e));
             return false;
