@@ -112,7 +112,7 @@ class TidingsMetricsTest {
     @Test
     void a_duplicate_is_counted_and_not_timed() {
         start((message, tx) -> {});
-        var same = PublishOptions.none().id("the-same").time(Instant.parse("2026-12-24T18:00:00Z"));
+        var same = PublishOptions.none().id("the-same").time(Instant.now());
 
         for (int i = 0; i < 2; i++) tidings.publisher().publish(new BellRung("north"), same);
 
