@@ -246,6 +246,8 @@ class FetchingTest {
 
         stage.until(() -> stage.opened().size() == 3);
         assertThat(times()).isEqualTo(upTo(3));
+        stage.passes(ofSeconds(1));
+        assertThat(stage.broker().unsettled(Stage.QUEUE)).isZero();
     }
 
     @Test
