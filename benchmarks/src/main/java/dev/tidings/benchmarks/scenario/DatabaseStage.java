@@ -153,6 +153,12 @@ final class DatabaseStage implements AutoCloseable {
         }
     }
 
+    /** Returns the server's count. A busy session reports to it each second, and an idle one after ten. */
+    long transactions() throws SQLException {
+        return Long.parseLong(
+                text("select xact_commit + xact_rollback from pg_stat_database where datname = current_database()"));
+    }
+
     /** Adds rows to Tidings' outbox. Relays in other processes find them at their next poll. */
     void fill(int first, int rows) throws SQLException {
         try (var connection = connection();

@@ -78,6 +78,10 @@ final class Fleet implements AutoCloseable {
         return each(figure).max().orElseThrow();
     }
 
+    long least(Figure figure) {
+        return each(figure).min().orElseThrow();
+    }
+
     long cpuNanos() {
         return cpuOf(instances.stream().map(Process::toHandle));
     }

@@ -20,7 +20,7 @@ import java.util.UUID;
 /** Sends messages and orders to a {@link Fleet}, as another service would. Not thread-safe. */
 final class FleetLoad implements AutoCloseable {
 
-    /** Enough to keep the instances busy between two looks at their counts. */
+    /** For each instance: enough to keep it busy between two looks at the counts. */
     static final int MESSAGES_UNDER_WAY = 1_000;
 
     static final int ORDERS_UNDER_WAY = 128;
@@ -68,6 +68,10 @@ final class FleetLoad implements AutoCloseable {
                 () -> send("order.events", "order.placed", "order.placed", "\"product\":\"tea\",\"quantity\":1"));
     }
 
+    boolean hasEachDone(Figure work, int count) {
+        return fleet.least(work) >= count;
+    }
+
     private void sendMessage() throws IOException {
         send("", SizedService.queue(next++ % queues), Load.ROUTING_KEY, FILLER);
     }
@@ -93,7 +97,8 @@ final class FleetLoad implements AutoCloseable {
         long began = System.nanoTime();
         long sent = 0;
         do {
-            for (long most = fleet.sum(done) - before + underWay; sent < most; sent++) send.take();
+            for (long most = fleet.sum(done) - before + (long) underWay * fleet.size(); sent < most; sent++)
+                send.take();
             Thread.sleep(LOOK_MILLIS);
         } while (System.nanoTime() - began < seconds * 1e9);
         await(done, before + sent, LOOK_MILLIS, () -> {});

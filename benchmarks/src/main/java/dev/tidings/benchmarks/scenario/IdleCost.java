@@ -11,13 +11,17 @@ import java.util.stream.Stream;
  *
  * @param databaseCpu of the server's current processes; 0 for a given database, which may run on another machine
  */
-record IdleCost(long at, long statements, long instancesCpu, long databaseCpu, long brokerCpu) {
+record IdleCost(long at, long statements, long transactions, long instancesCpu, long databaseCpu, long brokerCpu) {
 
     private static final String PROCESSES = "select string_agg(pid::text, ' ') from pg_stat_activity"
             + " where backend_type is distinct from 'autovacuum worker'"; // it may end between two readings
 
+    /** The share of the time that passes first, so that the sessions have reported their earlier transactions. */
+    private static final double SETTLING = 0.6;
+
     /** Waits for this time, and describes what it has cost. */
     static String during(double seconds, Fleet fleet, DatabaseStage database) throws Exception {
+        Thread.sleep((long) (seconds * SETTLING * 1e3));
         var before = now(fleet, database);
         Thread.sleep((long) (seconds * 1e3));
         var after = now(fleet, database);
@@ -25,10 +29,11 @@ record IdleCost(long at, long statements, long instancesCpu, long databaseCpu, l
         double statements = (after.statements - before.statements) / passed;
         return String.format(
                 Locale.ROOT,
-                "%.1f statements a second, %.1f of one instance; CPU ms a second: database %s, broker %.0f, one"
-                        + " instance %.0f",
+                "%.1f statements a second, %.1f of one instance, for which the server counts %.1f transactions;"
+                        + " CPU ms a second: database %s, broker %.0f, one" + " instance %.0f",
                 statements,
                 statements / fleet.size(),
+                (after.transactions - before.transactions) / passed / fleet.size(),
                 database.isPrivate() ? Math.round((after.databaseCpu - before.databaseCpu) / 1e6 / passed) : "unknown",
                 (after.brokerCpu - before.brokerCpu) / 1e6 / passed,
                 (after.instancesCpu - before.instancesCpu) / 1e6 / passed / fleet.size());
@@ -45,6 +50,7 @@ record IdleCost(long at, long statements, long instancesCpu, long databaseCpu, l
         return new IdleCost(
                 System.nanoTime(),
                 fleet.sum(Figure.STATEMENTS),
+                database.transactions(),
                 fleet.cpuNanos(),
                 Fleet.cpuOf(server),
                 Fleet.cpuOf(broker));

@@ -3,6 +3,7 @@ package dev.tidings.benchmarks.scenario;
 import dev.tidings.Subscription;
 import dev.tidings.benchmarks.contender.SizedService;
 import dev.tidings.benchmarks.contender.SizedService.Figure;
+import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.BooleanSupplier;
 
 /**
  * Measures one service at its usual size, and at ten times that. The sizes run one after the other, each on a new
@@ -23,7 +25,11 @@ public final class Size implements Scenario {
     /** Fills the prefetch of each queue, so that an instance holds as many messages as it can. */
     private static final int BACKLOG_OF_A_QUEUE = 2 * Subscription.DEFAULT_CONCURRENCY;
 
-    private static final int MOST_WARM_UP = 4;
+    /** An instance is warm after so much work: its code is compiled, and its sessions have planned their statements. */
+    private static final int WARM_MESSAGES = 5_000;
+
+    private static final int WARM_ORDERS = 600;
+    private static final int LEAST_WARM_UP = 3;
 
     /** Two samples of each instance. */
     private static final double IDLE_SECONDS = 20;
@@ -72,7 +78,8 @@ public final class Size implements Scenario {
                     ScenarioResult.ofRates(
                             name() + " messages",
                             "inbox and one update a message, spread over all queues, at most "
-                                    + FleetLoad.MESSAGES_UNDER_WAY + " under way; default settings and pool, metrics, "
+                                    + FleetLoad.MESSAGES_UNDER_WAY
+                                    + " under way for each instance; default settings and pool, metrics, "
                                     + Fleet.HEAP + ", " + Fleet.COMPILER + "; CPU is that of the instances. "
                                     + database.settings(),
                             USUAL,
@@ -80,7 +87,7 @@ public final class Size implements Scenario {
                     ScenarioResult.ofRates(
                             name() + " sagas",
                             "new orders of three steps beside the open ones, at most " + FleetLoad.ORDERS_UNDER_WAY
-                                    + " under way. A message is a completed order.",
+                                    + " under way for each instance. A message is a completed order.",
                             USUAL,
                             all.stream().map(Rates::orders).toList()));
         }
@@ -108,7 +115,7 @@ public final class Size implements Scenario {
             var beforeInstances = database.text("select clock_timestamp()");
             startOnFullQueues(scale, fleet, load, notes);
             load.await(Figure.ORDERS, 1 + sagas.continueSome(scale.sagas()), 100, () -> {});
-            if (scale.instances() > 1) rates.add(rates(scale.name() + ", one instance", plan, load));
+            if (scale.instances() > 1) rates.add(rates(scale.name() + ", one instance", plan, load, database));
             while (fleet.size() < scale.instances()) {
                 double seconds = fleet.grow();
                 if (fleet.size() == scale.instances()) note(notes, "the last instance starts in %.1f s", seconds);
@@ -121,12 +128,13 @@ public final class Size implements Scenario {
                     database.text("select count(*) from pg_stat_activity where backend_type = 'client backend'"
                             + " and datname = current_database() and backend_start > '" + beforeInstances + "'"),
                     IdleCost.during(Math.min(IDLE_SECONDS, 7 * plan.seconds()), fleet, database));
-            var whole = rates(scale.name(), plan, load);
+            var whole = rates(scale.name(), plan, load, database);
             note(
                     notes,
                     "at the end: %.0f MB of heap; %d samples have reported a silent database",
                     fleet.most(Figure.HEAP) / MEGABYTE,
                     fleet.sum(Figure.SILENCES));
+            notes.add(whole.messages().settings());
             var noted = new Series(
                     scale.name(), String.join("\n  ", notes), whole.messages().rounds());
             rates.add(new Rates(noted, whole.orders()));
@@ -150,16 +158,32 @@ public final class Size implements Scenario {
                 heap.get() / MEGABYTE);
     }
 
-    private Rates rates(String name, BenchPlan plan, FleetLoad load) throws Exception {
-        return new Rates(
-                rounds(name, plan, () -> load.messages(plan.seconds())),
-                rounds(name, plan, () -> load.orders(plan.seconds())));
+    private Rates rates(String name, BenchPlan plan, FleetLoad load, DatabaseStage database) throws Exception {
+        Rounds.Turn messages = () -> load.messages(plan.seconds());
+        Rounds.Turn orders = () -> load.orders(plan.seconds());
+        warmUp(name, plan, messages, () -> load.hasEachDone(Figure.MESSAGES, WARM_MESSAGES));
+        var ofMessages = rounds(name, plan, messages, database);
+        warmUp(name, plan, orders, () -> load.hasEachDone(Figure.ORDERS, WARM_ORDERS));
+        return new Rates(ofMessages, rounds(name, plan, orders, database));
     }
 
-    private Series rounds(String name, BenchPlan plan, Rounds.Turn turn) throws Exception {
-        return Rounds.fullyWarmed(this, plan.warmedAtMost(Math.min(plan.mostWarmUp(), MOST_WARM_UP)))
+    private void warmUp(String name, BenchPlan plan, Rounds.Turn turn, BooleanSupplier isWarm) throws Exception {
+        for (int number = 1;
+                number <= plan.mostWarmUp() && (number <= LEAST_WARM_UP || !isWarm.getAsBoolean());
+                number++) ProgressLine.warmUp(this, name, number, turn.take());
+    }
+
+    private Series rounds(String name, BenchPlan plan, Rounds.Turn turn, DatabaseStage database) throws Exception {
+        long before = database.transactions();
+        var rounds = Rounds.allCounted(this, plan)
                 .of(List.of(new Competitor(name, "", turn)))
-                .getFirst();
+                .getFirst()
+                .rounds();
+        double done = rounds.stream().mapToDouble(Measurement::messages).sum();
+        return new Series(
+                name,
+                String.format(Locale.ROOT, "%.1f transactions a message", (database.transactions() - before) / done),
+                rounds);
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
