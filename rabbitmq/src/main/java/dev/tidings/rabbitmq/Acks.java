@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The acks of one channel. Acks cost the broker more than deliveries, so one frame acks all messages up to the first
- * that is still being handled. An ack waits until a quarter of the prefetch is ready, but at most a millisecond.
+ * that is still being handled. An ack waits until a quarter of the prefetch is ready, but at most 10 ms.
  * Thread-safe.
  */
 final class Acks {
 
     private static final Logger log = LoggerFactory.getLogger(Acks.class);
     private static final int MOST_TO_WAIT_FOR = 64;
-    private static final long LONGEST_WAIT_MICROS = 1_000;
+    private static final long LONGEST_WAIT_MICROS = 10_000;
 
     private final Channel channel;
     private final Gathering socket;
