@@ -15,53 +15,100 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes the rows of a claim, and records the outcome of each. For the relay's thread. */
+/**
+ * The rows of one batch, from their claims until their outcomes are stored. A small batch takes further claims while its
+ * confirms are under way, and one statement deletes all its rows (ADR 38). For the relay's thread.
+ */
 final class ClaimedRows {
 
     private static final Logger log = LoggerFactory.getLogger(Relay.class);
+
+    /** Confirmed rows stay this long at most, and a crash publishes them again. */
+    private static final Duration GROWS_FOR = Duration.ofMillis(50);
 
     private final OutboxRecords records;
     private final Broker broker;
     private final Leases leases;
     private final String owner;
-    private final Duration replyPatience;
+    private final RelaySettings settings;
     private final Environment environment;
+    private final Map<Integer, Long> epochs;
+    private final long endsAt;
+    private final PublishBatch burst;
+    private final Set<OutboxRecord.Key> left = new LinkedHashSet<>();
+    private final List<OutboxRecord> sent = new ArrayList<>();
+    private final List<OutboxRecord> behind = new ArrayList<>();
+    private long bytes;
+    private boolean hasHeldRows;
 
     ClaimedRows(OutboxRecords records, Broker broker, Leases leases, RelaySettings settings, Environment environment) {
         this.records = records;
         this.broker = broker;
         this.leases = leases;
         this.owner = leases.owner();
-        this.replyPatience = settings.replyPatience();
+        this.settings = settings;
         this.environment = environment;
+        this.epochs = epochs(leases);
+        this.endsAt = environment.nanoTime() + GROWS_FOR.toNanos();
+        this.burst = new PublishBatch(broker, leases, epochs, environment);
+    }
+
+    /** Begins to publish the rows of a claim. */
+    void add(List<OutboxRecord> rows) {
+        for (var row : rows) {
+            left.add(row.key());
+            bytes += row.pending().message().body().length;
+            hasHeldRows |= row.held();
+        }
+        var staying = PublishRetry.behindOthers(rows);
+        var leaving = staying.isEmpty() ? rows : without(staying, rows);
+        behind.addAll(staying);
+        sent.addAll(leaving);
+        burst.send(leaving);
     }
 
     /**
-     * Publishes rows. Each is then removed, held in the database, or read again. Returns whether any was removed or
-     * held.
+     * Waits until another claim is worth it, and returns whether its rows may join. They may not if the claim could return
+     * rows of this batch again, or if the lanes may have changed.
      */
-    boolean publish(List<OutboxRecord> rows) throws SQLException, InterruptedException {
-        var epochs = epochs();
-        var left = new LinkedHashSet<OutboxRecord.Key>();
-        for (var row : rows) left.add(row.key());
-        try {
-            var behind = PublishRetry.behindOthers(rows);
-            var burst = new PublishBatch(broker, leases, epochs, environment);
-            var sent = behind.isEmpty() ? rows : without(behind, rows);
-            burst.send(sent);
-            remove(burst.done(), epochs);
-            for (var row : burst.done()) left.remove(row.key());
-            for (var key : hold(burst, sent, behind)) left.remove(key);
-            return left.size() < rows.size();
-        } finally {
-            for (var key : left) {
-                var cursor = leases.cursor(key.lane(), requireNonNull(epochs.get(key.lane())));
-                if (cursor != null) cursor.again(key.id());
-            }
+    boolean mayGrow() throws InterruptedException {
+        burst.awaitRoom();
+        if (hasHeldRows || !behind.isEmpty() || !burst.failed().isEmpty()) return false;
+        for (var cursor : leases.cursors()) if (cursor.searchesRange()) return false;
+        boolean isSmall = 4L * left.size() < settings.batch() && 4 * bytes < settings.batchBytes();
+        return isSmall && untilEnd().isPositive() && !leases.needKeeping();
+    }
+
+    Duration untilEnd() {
+        return Duration.ofNanos(Math.max(0, endsAt - environment.nanoTime()));
+    }
+
+    /** Returns the limit for the next claim. */
+    OutboxRecords.Limit room() {
+        return new OutboxRecords.Limit(settings.batch() - left.size(), settings.batchBytes() - bytes);
+    }
+
+    /** Waits for all verdicts, and removes or holds the rows. Returns whether any was removed or held. */
+    boolean settle() throws SQLException, InterruptedException {
+        int all = left.size();
+        burst.awaitAll();
+        remove(burst.done());
+        for (var row : burst.done()) left.remove(row.key());
+        for (var key : hold()) left.remove(key);
+        return left.size() < all;
+    }
+
+    /** Ends the batch. Returns whether it had rows that were neither removed nor held: they are read again. */
+    boolean end() {
+        for (var key : left) {
+            var cursor = leases.cursor(key.lane(), requireNonNull(epochs.get(key.lane())));
+            if (cursor != null) cursor.again(key.id());
         }
+        return !left.isEmpty();
     }
 
     private static List<OutboxRecord> without(List<OutboxRecord> some, List<OutboxRecord> rows) {
@@ -70,13 +117,13 @@ final class ClaimedRows {
         return rows.stream().filter(row -> !keys.contains(row.key())).toList();
     }
 
-    private Map<Integer, Long> epochs() {
+    private static Map<Integer, Long> epochs(Leases leases) {
         var epochs = new HashMap<Integer, Long>();
         for (var cursor : leases.cursors()) epochs.put(cursor.lane(), cursor.epoch());
         return epochs;
     }
 
-    private void remove(List<OutboxRecord> rows, Map<Integer, Long> epochs) throws SQLException {
+    private void remove(List<OutboxRecord> rows) throws SQLException {
         if (rows.isEmpty()) return;
         var settled = new ArrayList<OutboxRecords.Settled>(rows.size());
         for (var row : rows) settled.add(new OutboxRecords.Settled(row, requireNonNull(epochs.get(row.lane()))));
@@ -102,14 +149,13 @@ final class ClaimedRows {
         }
     }
 
-    private List<OutboxRecord.Key> hold(PublishBatch burst, List<OutboxRecord> sent, List<OutboxRecord> behind)
-            throws SQLException {
+    private List<OutboxRecord.Key> hold() throws SQLException {
         boolean connected = broker.takesMessages();
         var held = new ArrayList<OutboxRecord.Held>();
         var subjects = new HashSet<String>();
         var told = new HashSet<String>();
         for (var failure : burst.failed())
-            PublishRetry.after(failure.row(), failure.outcome(), connected, replyPatience)
+            PublishRetry.after(failure.row(), failure.outcome(), connected, settings.replyPatience())
                     .ifPresent(each -> {
                         if (told.add(each.reason())) tell(failure.row(), each);
                         held.add(each);

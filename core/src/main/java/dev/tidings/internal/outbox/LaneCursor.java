@@ -84,6 +84,11 @@ final class LaneCursor {
         return range.to() > 0 && lastSweep != 0 && left > 0 ? left : Long.MAX_VALUE;
     }
 
+    /** Returns whether the cursor may ask for rows that it has seen before. */
+    boolean searchesRange() {
+        return range.to() > 0;
+    }
+
     /** Makes the next position search the range. */
     void searchAtOnce() {
         lastSweep = 0;

@@ -32,6 +32,7 @@ final class Leases {
     private long since; // of the last renewal
     private long due;
     private boolean begun;
+    private boolean isBalanced;
     private int share = Lane.COUNT;
     private int owners;
     private long ownersChanged;
@@ -77,12 +78,18 @@ final class Leases {
         return begun ? Math.max(0, due - now) : 0;
     }
 
+    /** Returns whether {@link #keep} has work. */
+    boolean needKeeping() {
+        return !isBalanced || untilDue(environment.nanoTime()) == 0;
+    }
+
     /**
      * Extends the leases and balances the lanes, if due. Call it between two batches, when no row is being published.
      */
     void keep() throws SQLException {
-        if (untilDue(environment.nanoTime()) > 0) return;
-        renew();
+        if (!needKeeping()) return;
+        if (untilDue(environment.nanoTime()) == 0) renew();
+        isBalanced = true;
         if (cursors.size() > share) giveBack();
         else if (cursors.size() < share) take();
     }
@@ -100,6 +107,7 @@ final class Leases {
     private void renew() throws SQLException {
         long now = environment.nanoTime(); // read first, so that the lease ends here before it ends in the database
         var renewal = lanes.renew(owner, settings.lease());
+        isBalanced = false;
         adopt(renewal.held());
         if (!begun || renewal.owners() != owners) ownersChanged = now;
         owners = renewal.owners();

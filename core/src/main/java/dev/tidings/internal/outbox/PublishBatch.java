@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes one batch of rows. Rows of different subjects are published in parallel, rows of one subject one at a time:
+ * Publishes one growing batch of rows. Rows of different subjects are published in parallel, rows of one subject one at a time:
  * if the broker refused the first and confirmed the second, their order would be lost. After a failure, the later rows
  * of the subject stay.
  */
@@ -37,6 +37,9 @@ final class PublishBatch {
 
     /** About three seconds. A requester does not wait until a person has created an exchange or given a permission. */
     private static final int REPLY_RETRIES = 2;
+
+    /** With more unconfirmed rows, the relay is busy: fewer and larger claims then serve it better than early ones. */
+    private static final int FEW = 8;
 
     private final Broker broker;
     private final Leases leases;
@@ -49,6 +52,7 @@ final class PublishBatch {
     private final List<Failure> failed = new ArrayList<>();
     private final List<OutboxRecord> behind = new ArrayList<>();
     private int underWay;
+    private int waiting; // in following
 
     /** @param epochs of the lanes when the rows were claimed */
     PublishBatch(Broker broker, Leases leases, Map<Integer, Long> epochs, Environment environment) {
@@ -62,8 +66,8 @@ final class PublishBatch {
 
     record Failure(OutboxRecord row, PublishOutcome outcome) {}
 
-    /** Publishes the rows. Returns when each is done, has failed, or stays because of one that failed. */
-    void send(List<OutboxRecord> rows) throws InterruptedException {
+    /** Begins to publish the rows, after the earlier rows of their subjects. */
+    void send(List<OutboxRecord> rows) {
         for (var row : rows) {
             if (leases.untilDue(environment.nanoTime()) == 0)
                 leases.renewIfPossible(); // publishing may have taken a long time
@@ -75,16 +79,29 @@ final class PublishBatch {
             var before = following.get(subject);
             if (before != null) {
                 before.add(row);
+                waiting++;
                 continue;
             }
             following.put(subject, new ArrayDeque<>());
             publish(row);
         }
-        while (underWay > 0) {
-            var untilDue = Duration.ofNanos(leases.untilDue(environment.nanoTime()) + 1);
-            if (environment.tryAcquire(told, 1, untilDue)) settle(verdicts.poll());
-            else leases.renewIfPossible();
-        }
+    }
+
+    /** Waits until few rows are under way, and none needs this thread to follow another. */
+    void awaitRoom() throws InterruptedException {
+        while (told.tryAcquire()) settle(verdicts.poll());
+        while (underWay > (waiting > 0 ? 0 : FEW)) awaitVerdict();
+    }
+
+    /** Waits until each row is done, has failed, or stays because of one that failed. */
+    void awaitAll() throws InterruptedException {
+        while (underWay > 0) awaitVerdict();
+    }
+
+    private void awaitVerdict() throws InterruptedException {
+        var untilDue = Duration.ofNanos(leases.untilDue(environment.nanoTime()) + 1);
+        if (environment.tryAcquire(told, 1, untilDue)) settle(verdicts.poll());
+        else leases.renewIfPossible();
     }
 
     /** Returns the rows that the broker has confirmed, events without subscribers, and replies without a requester. */
@@ -169,6 +186,7 @@ final class PublishBatch {
         done.add(row);
         var next = next(row.pending().subject());
         if (next != null) publish(next);
+        else following.remove(row.pending().subject()); // a failed row keeps its entry, so that no later row passes it
     }
 
     private void failed(OutboxRecord row, PublishOutcome outcome) {
@@ -184,6 +202,8 @@ final class PublishBatch {
 
     private @Nullable OutboxRecord next(@Nullable String subject) {
         var after = subject == null ? null : following.get(subject);
-        return after == null ? null : after.poll();
+        if (after == null || after.isEmpty()) return null;
+        waiting--;
+        return after.poll();
     }
 }

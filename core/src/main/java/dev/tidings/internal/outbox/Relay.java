@@ -61,7 +61,7 @@ public final class Relay {
     private final RelaySettings settings;
     private final Environment environment;
     private final Leases leases;
-    private final ClaimedRows claimed;
+
     private final CursorCheck check;
     private final Floors floors;
     private final UnreadLanes unread;
@@ -72,6 +72,7 @@ public final class Relay {
     private final AtomicBoolean lanesAreFree = new AtomicBoolean();
     private volatile long lanesHere; // one bit for each lane
     private int turn;
+    private @Nullable ClaimedRows batch; // for the relay's thread; null between two batches
     private OutboxRecords.Place stranded = OutboxRecords.Place.FIRST; // for the relay's thread, like the next field
     private long lookForStrandedAt;
     private @Nullable Long cutOffSince; // for the relay's thread
@@ -93,7 +94,7 @@ public final class Relay {
         this.settings = settings;
         this.environment = environment;
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
-        this.claimed = new ClaimedRows(records, broker, leases, settings, environment);
+
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting(), environment);
         this.floors = new Floors(records, owner, settings, environment);
@@ -208,7 +209,8 @@ public final class Relay {
             boolean published = pass(unread.begin(environment.nanoTime()));
             long now = environment.nanoTime();
             var sleep = unread.end(published, expectsMore(), now, untilDue(now));
-            return published ? Duration.ZERO : sleep;
+            if (published) return Duration.ZERO;
+            return batch == null ? sleep : Collections.min(List.of(sleep, batch.untilEnd()));
         }
 
         @Override
@@ -250,6 +252,7 @@ public final class Relay {
     }
 
     private void leave() {
+        batch = null;
         lanesHere = 0;
         try {
             leases.leave();
@@ -259,8 +262,22 @@ public final class Relay {
         }
     }
 
-    /** Publishes one batch from these lanes. Returns whether another may follow at once. */
+    /** Publishes one claim from these lanes. Returns whether another may follow at once. */
     private boolean pass(long lanes) throws SQLException, InterruptedException {
+        try {
+            if (!settleUnlessGrowing()) return false;
+            return claim(batch == null ? prepareBatch(lanes) : lanes);
+        } catch (SQLException | InterruptedException | RuntimeException e) {
+            endBatch(); // deletes nothing: the database may be another server now, on which the ids mean other rows
+            throw e;
+        } catch (Error e) { // the cursors may be wrong: the next owner of the lanes reads all rows again
+            leave();
+            throw e;
+        }
+    }
+
+    /** Does the work that must meet no unsettled row. Returns the lanes to read. */
+    private long prepareBatch(long lanes) throws SQLException {
         if (broker.takesMessages()) {
             cutOffSince = null;
             leases.keep();
@@ -268,23 +285,42 @@ public final class Relay {
             waitForBroker();
         }
         noteLanes();
-        if (!broker.takesMessages()) return false;
-        check.runIfDue(leases.cursors());
+        if (!broker.takesMessages()) return NO_LANES;
         floors.storeIfDue(leases.cursors());
-        var positions = positions(floors.startNew(leases.cursors()) ? UnreadLanes.ALL : lanes);
-        if (positions.isEmpty()) return false;
+        long wanted = floors.startNew(leases.cursors()) ? UnreadLanes.ALL : lanes;
+        if ((wanted & lanesHere) == NO_LANES) return NO_LANES;
+        check.runIfDue(leases.cursors());
         freeStranded();
-        var limit = new OutboxRecords.Limit(settings.batch(), settings.batchBytes());
-        var claim = records.claim(owner, positions, limit);
-        try {
-            var rows = noteSeen(positions, claim);
-            boolean published = !rows.isEmpty() && claimed.publish(rows);
-            if (!expectsMore()) unread.finished(claim);
-            return published;
-        } catch (Error e) { // the cursors may be wrong: the next owner of the lanes reads all rows again
-            leave();
-            throw e;
+        return wanted;
+    }
+
+    private boolean claim(long lanes) throws SQLException, InterruptedException {
+        var positions = positions(lanes);
+        if (positions.isEmpty()) return false;
+        var room = batch == null ? new OutboxRecords.Limit(settings.batch(), settings.batchBytes()) : batch.room();
+        var claim = records.claim(owner, positions, room);
+        var rows = noteSeen(positions, claim);
+        if (!rows.isEmpty()) {
+            if (batch == null) batch = new ClaimedRows(records, broker, leases, settings, environment);
+            batch.add(rows);
         }
+        boolean published = !rows.isEmpty() && settleUnlessGrowing();
+        if (!expectsMore()) unread.finished(claim);
+        return published;
+    }
+
+    /** Returns false if a batch has ended without any progress, so that the relay must pause. */
+    private boolean settleUnlessGrowing() throws SQLException, InterruptedException {
+        var open = batch;
+        if (open == null || (open.mayGrow() && !task.isStopping() && broker.takesMessages())) return true;
+        boolean hasMoved = open.settle();
+        endBatch();
+        return hasMoved;
+    }
+
+    private void endBatch() {
+        if (batch != null && batch.end()) unread.addAll();
+        batch = null;
     }
 
     private void freeStranded() throws SQLException {
