@@ -90,6 +90,7 @@ create table outbox_lane (
 create table outbox_relay (
     owner      text not null,
     expires_at timestamptz not null,
+    shares     boolean not null default true,
     PRIMARY KEY (owner)
 ) with (
     fillfactor = 50,

@@ -1,5 +1,6 @@
 package dev.tidings.postgres;
 
+import dev.tidings.internal.transaction.ConnectionLimiter;
 import dev.tidings.spi.DatabaseOutage;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -50,6 +51,11 @@ final class Database {
     /** Discards connections to a standby from now on. A service must not read old rows, and a tool may. */
     void requirePrimary() {
         requiresPrimary = true;
+    }
+
+    /** Returns how long a connection may stay out of the pool. HikariCP reports a leak after two seconds at the earliest. */
+    Duration longestLoan() {
+        return Duration.ofSeconds(ConnectionLimiter.mayReportLeaks(dataSource) ? 1 : 30);
     }
 
     HomeDatabase home() {

@@ -42,7 +42,8 @@ public final class Migrations {
             "V20__less_work.sql",
             "V21__short_statements.sql",
             "V22__saga_wait.sql",
-            "V23__trends.sql");
+            "V23__trends.sql",
+            "V24__active_relay.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

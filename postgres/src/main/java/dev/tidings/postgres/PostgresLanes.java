@@ -1,5 +1,6 @@
 package dev.tidings.postgres;
 
+import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -11,21 +12,30 @@ import java.util.Map;
 /** Leases on lanes, by the database's clock. */
 final class PostgresLanes implements Lanes {
 
-    /** Extends only leases that have not ended. Another instance may take a lane as soon as its lease ends. */
+    /**
+     * Extends only leases that have not ended. Another instance may take a lane as soon as its lease ends. The select sees
+     * the owner's own row as it was before.
+     */
     private static final String RENEW = """
         with me as (
-            insert into {schema}.outbox_relay (owner, expires_at)
-            values (?, clock_timestamp() + ? * interval '1 ms')
-            on conflict (owner) do update set expires_at = excluded.expires_at),
+            insert into {schema}.outbox_relay (owner, expires_at, shares)
+            values (?, clock_timestamp() + ? * interval '1 ms', ?)
+            on conflict (owner) do update set expires_at = excluded.expires_at, shares = excluded.shares
+            returning owner, shares),
         gone as (
             delete from {schema}.outbox_relay where expires_at < clock_timestamp() - interval '1 minute'),
         held as (
             update {schema}.outbox_lane set expires_at = clock_timestamp() + ? * interval '1 ms'
              where owner = ? and expires_at > clock_timestamp()
             returning lane, epoch)
-        select (select count(*) + 1 from {schema}.outbox_relay where owner <> ? and expires_at > clock_timestamp()),
-               held.lane, held.epoch
-          from (select) one left join held on true""";
+        select alive.others + 1 as owners, alive.shares, held.lane, held.epoch,
+               exists (select from {schema}.outbox_lane l
+                        where l.lane = 0 and l.owner <> me.owner and l.expires_at > clock_timestamp()) as stands_by
+          from me
+         cross join lateral (select count(*) filter (where r.owner <> me.owner) as others,
+                                    bool_or(r.shares and (r.owner <> me.owner or me.shares)) as shares
+                               from {schema}.outbox_relay r where r.expires_at > clock_timestamp()) alive
+          left join held on true""";
 
     /**
      * Skips locked rows, so that two instances can take different lanes at the same time. Restores missing lanes for
@@ -67,29 +77,37 @@ final class PostgresLanes implements Lanes {
 
     @Override
     public Renewal renew(String owner, Duration lease) throws SQLException {
+        return renew(owner, lease, true).renewal();
+    }
+
+    @Override
+    public Share renew(String owner, Duration lease, boolean isBehind) throws SQLException {
         return database.call(connection -> {
             try (var statement = connection.prepareStatement(renew)) {
                 statement.setString(1, owner);
                 statement.setLong(2, lease.toMillis());
-                statement.setLong(3, lease.toMillis());
-                statement.setString(4, owner);
+                statement.setBoolean(3, isBehind);
+                statement.setLong(4, lease.toMillis());
                 statement.setString(5, owner);
-                return renewal(statement);
+                return share(statement);
             }
         });
     }
 
-    private static Renewal renewal(PreparedStatement statement) throws SQLException {
+    private static Share share(PreparedStatement statement) throws SQLException {
         int owners = 1;
+        int share = 0;
         var held = new HashMap<Integer, Long>();
         try (var rows = statement.executeQuery()) {
             while (rows.next()) {
-                owners = rows.getInt(1);
-                int lane = rows.getInt(2);
-                if (!rows.wasNull()) held.put(lane, rows.getLong(3));
+                owners = rows.getInt("owners");
+                if (rows.getBoolean("shares")) share = Math.ceilDiv(Lane.COUNT, owners);
+                else share = rows.getBoolean("stands_by") ? 0 : Lane.COUNT;
+                int lane = rows.getInt("lane");
+                if (!rows.wasNull()) held.put(lane, rows.getLong("epoch"));
             }
         }
-        return new Renewal(held, owners);
+        return new Share(new Renewal(held, owners), share);
     }
 
     @Override

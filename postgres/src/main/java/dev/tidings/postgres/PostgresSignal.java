@@ -23,24 +23,31 @@ import org.slf4j.LoggerFactory;
  * number. A notification without one is for all lanes.
  *
  * <p>A listener needs a session of its own, and a pooler in transaction mode gives sessions to other clients. So an
- * instance behind a pooler listens only if it has direct connections.
+ * instance behind a pooler listens only if it has direct connections. A relay that stands by does not listen either,
+ * because each notification costs each listener a transaction.
  */
 final class PostgresSignal implements OutboxSignal {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSignal.class);
 
-    /** The shortest time between two notifications. */
-    private static final Duration APART = Duration.ofMillis(5);
+    /**
+     * A notification may be lost, so the commit does not wait for the disk. Selects whether a lane is free; its lease is
+     * searched backwards, as in {@code outbox_claim_new}.
+     */
+    private static final String NOTIFY = """
+        select (select expires_at < clock_timestamp() from {schema}.outbox_lane
+                 where lane between ? and ? order by lane desc limit 1),
+               set_config('synchronous_commit', 'off', true), pg_notify(?, ?)""";
+
+    /** A busy relay polls more often than this anyway. */
+    private static final Duration FURTHEST_APART = Duration.ofMillis(100);
+
+    private static final int PAUSES_PER_DELAY = 5;
+    private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(5);
     private static final Duration ASKS_EVERY = Duration.ofSeconds(30);
-
-    /**
-     * The longest use of a pool's connection. Pools report longer use as a leak, HikariCP after two seconds at the
-     * earliest.
-     */
-    private static final Duration KEEPS_OF_POOL = Duration.ofSeconds(1);
 
     private static final long ALL_LANES = -1;
 
@@ -49,6 +56,7 @@ final class PostgresSignal implements OutboxSignal {
     private final Database database;
     private final @Nullable Database direct;
     private final String channel;
+    private final String notify;
     private final Environment environment;
     private final Semaphore wanted = new Semaphore(0);
     private final AtomicLong wantedLanes = new AtomicLong();
@@ -60,6 +68,7 @@ final class PostgresSignal implements OutboxSignal {
         this.database = database;
         this.direct = direct;
         this.channel = schema.name() + "_outbox";
+        this.notify = schema.in(NOTIFY);
     }
 
     @Override
@@ -82,15 +91,23 @@ final class PostgresSignal implements OutboxSignal {
     @Override
     public Listening listenForLanes(LongConsumer heard) {
         var listener = new Listener(heard);
-        var sender = BackgroundTask.of("tidings-signal-sender", environment, pauses(), new Sender());
+        var sender = BackgroundTask.of("tidings-signal-sender", environment, pauses(), new Sender(listener));
         listener.task.start();
         sender.start();
-        return () -> {
-            listener.task.stop();
-            sender.stop();
-            wanted.release();
-            endInTime(listener.task);
-            endInTime(sender);
+        return new Listening() {
+            @Override
+            public void standBy(boolean standsBy) {
+                if (listener.standsBy.getAndSet(standsBy) && !standsBy) listener.task.wake();
+            }
+
+            @Override
+            public void close() {
+                listener.task.stop();
+                sender.stop();
+                wanted.release();
+                endInTime(listener.task);
+                endInTime(sender);
+            }
         };
     }
 
@@ -109,13 +126,24 @@ final class PostgresSignal implements OutboxSignal {
     }
 
     private final class Sender implements BackgroundTask.Pass {
+        private final Listener listener;
+        private long quickest = Long.MAX_VALUE;
 
+        Sender(Listener listener) {
+            this.listener = listener;
+        }
+
+        /** Pauses longer after a notification that was slower than usual, so that a busy database gets fewer. */
         @Override
         public Duration run() throws SQLException, InterruptedException {
             wanted.acquire();
             wanted.drainPermits();
+            if (wantedLanes.get() == 0 && !wantsNoLanes.get()) return Duration.ZERO;
+            long began = environment.nanoTime();
             sendWanted();
-            return APART;
+            long took = environment.nanoTime() - began;
+            quickest = Math.min(quickest, took);
+            return Duration.ofNanos(Math.min(took + PAUSES_PER_DELAY * (took - quickest), FURTHEST_APART.toNanos()));
         }
 
         /** Sends the signals of the last commits, and of a relay that leaves. */
@@ -130,16 +158,21 @@ final class PostgresSignal implements OutboxSignal {
 
         private void sendWanted() throws SQLException {
             long lanes = wantedLanes.getAndSet(0);
-            if (lanes != 0) notifyOf(lanes);
+            if (lanes != 0 && notifyOf(lanes) && listener.standsBy.get()) listener.heard.accept(0);
             if (wantsNoLanes.getAndSet(false)) notifyOf(0);
         }
 
-        private void notifyOf(long lanes) throws SQLException {
-            database.call(connection -> {
-                try (var statement = connection.createStatement()) {
-                    // A notification may be lost, so the commit does not wait for the disk. Both statements share it.
-                    return statement.execute("select set_config('synchronous_commit', 'off', true); notify " + channel
-                            + ", '" + Long.toHexString(lanes) + "'");
+        /** Returns whether the first of the lanes has no owner. */
+        private boolean notifyOf(long lanes) throws SQLException {
+            return database.call(connection -> {
+                try (var statement = connection.prepareStatement(notify)) {
+                    statement.setInt(1, Long.numberOfTrailingZeros(lanes));
+                    statement.setInt(2, Long.numberOfTrailingZeros(lanes));
+                    statement.setString(3, channel);
+                    statement.setString(4, Long.toHexString(lanes));
+                    try (var row = statement.executeQuery()) {
+                        return row.next() && row.getBoolean(1);
+                    }
                 }
             });
         }
@@ -149,6 +182,7 @@ final class PostgresSignal implements OutboxSignal {
     private final class Listener {
 
         private final LongConsumer heard;
+        private final AtomicBoolean standsBy = new AtomicBoolean();
         private final FailurePauses pauses = pauses();
         private final BackgroundTask task =
                 BackgroundTask.of("tidings-signal-listener", environment, pauses, this::hear);
@@ -158,13 +192,15 @@ final class PostgresSignal implements OutboxSignal {
         }
 
         private Duration hear() throws SQLException {
+            if (standsBy.get()) return UNTIL_WOKEN;
             if (direct != null) direct.borrow(connection -> listen(connection, Long.MAX_VALUE));
             else database.borrow(this::hearOnPooled);
             return Duration.ZERO;
         }
 
         private boolean hearOnPooled(Connection connection) throws SQLException {
-            if (isSession(connection)) return listen(connection, KEEPS_OF_POOL.toNanos());
+            if (isSession(connection))
+                return listen(connection, database.longestLoan().toNanos());
             log.warn(
                     "connections to the database go through a pooler, so this instance cannot listen to others and finds"
                             + " their messages by polling, within a second. To let it listen, configure direct"
@@ -191,7 +227,7 @@ final class PostgresSignal implements OutboxSignal {
             var notified = connection.unwrap(PGConnection.class);
             long began = environment.nanoTime();
             long asked = began;
-            while (!task.isStopping() && environment.nanoTime() - began < nanos) {
+            while (!task.isStopping() && !standsBy.get() && environment.nanoTime() - began < nanos) {
                 var notifications = notified.getNotifications(LISTENS_AT_A_TIME_MILLIS);
                 pauses.over(); // a direct listener's pass ends only with a failure
                 if (notifications != null) for (var each : notifications) heard.accept(lanesOf(each));

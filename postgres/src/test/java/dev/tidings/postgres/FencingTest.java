@@ -55,7 +55,8 @@ class FencingTest {
         wake.countDown();
         gate.open();
 
-        await().until(() -> owners() == 2); // it is awake and takes lanes again
+        await().until(() ->
+                world.count("select count(*) from {schema}.outbox_relay where expires_at > now()") == 2); // it is awake
         assertThat(world.count("select count(*) from {schema}.outbox where reason = 'no room'"))
                 .isEqualTo(1);
         assertThat(sleeper.published()).hasSizeLessThanOrEqualTo(2);

@@ -105,12 +105,13 @@ class HazardsTest {
         troubled.pretends(new BrokerStatus.Disconnected("a cable"));
         cutOff.inTransaction(tx -> tx.publish(new Moved("chair", 1)));
 
-        world.start(application -> application.types(Moved.class).relay(quick));
+        var other = world.start(application -> application.types(Moved.class).relay(quick));
 
         await().until(() -> world.outboxDepth() == 0);
         assertThat(troubled.published()).isEmpty();
         troubled.pretends(null);
-        await().until(() -> lanes(2) == Lane.COUNT);
+        other.close();
+        await().until(() -> lanes(1) == Lane.COUNT);
     }
 
     /** The relay's pass began before the outage. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("faults")
 class ListeningTest {
 
-    private static final Schema SCHEMA = new Schema("listening");
+    @RegisterExtension
+    final World world = new World();
 
     @AutoClose
     private final OneSession pooled = new OneSession();
@@ -50,7 +52,7 @@ class ListeningTest {
 
     @Test
     void a_direct_listener_hears_each_signal() {
-        var signal = PostgresStore.of(pooled.pool(), SCHEMA.name())
+        var signal = PostgresStore.of(pooled.pool(), world.schema())
                 .listeningOn(direct.pool())
                 .outbox()
                 .signal();
@@ -74,6 +76,18 @@ class ListeningTest {
         signal.sendForLanes(1);
 
         await().untilAsserted(() -> assertThat(lanes).containsExactly(-1L, 1L << 63 | 1L << 4, 1L));
+    }
+
+    @Test
+    void a_relay_listens_only_while_it_does_not_stand_by() {
+        listen(signal(new Database(direct.pool())));
+
+        listening.standBy(true);
+        await().until(() -> direct.calls("close") == 1);
+        assertThat(heard).hasValue(1);
+
+        listening.standBy(false);
+        await().until(() -> heard.get() == 2);
     }
 
     @Test
@@ -113,7 +127,7 @@ class ListeningTest {
         await().until(() -> lanes.size() == 1);
 
         try (var statement = pooled.connection().createStatement()) {
-            statement.execute("notify listening_outbox" + payload);
+            statement.execute("notify " + world.schema() + "_outbox" + payload);
         }
 
         await().untilAsserted(() -> assertThat(lanes).containsExactly(-1L, -1L));
@@ -190,7 +204,7 @@ class ListeningTest {
 
         forAWhile().until(() -> pooled.calls("close") == 1);
         assertThat(heard).hasValue(0);
-        assertThat(StoreInspection.of(pooled.pool(), SCHEMA.name()).isPooled()).isTrue();
+        assertThat(StoreInspection.of(pooled.pool(), world.schema()).isPooled()).isTrue();
     }
 
     @Test
@@ -228,6 +242,6 @@ class ListeningTest {
                 throw e.getCause();
             }
         });
-        return new PostgresSignal(new Database(pooled.pool()), listensOn, SCHEMA, environment);
+        return new PostgresSignal(new Database(pooled.pool()), listensOn, new Schema(world.schema()), environment);
     }
 }

@@ -73,11 +73,10 @@ class OutboxTest {
                     }
             }));
         }
+        world.execute("insert into {schema}.outbox_relay values ('earlier release', 'infinity')");
         var second = world.start(application -> application.types(Moved.class));
         await().until(() -> world.count("select count(distinct owner) from {schema}.outbox_lane") == 2);
-        assertThat(world.count(
-                        "select max(n) - min(n) from (select count(*) n from {schema}.outbox_lane group by owner) c"))
-                .isZero();
+        world.execute("delete from {schema}.outbox_relay where owner = 'earlier release'");
         second.close();
         for (var writer : writers) writer.join();
 

@@ -123,7 +123,7 @@ public final class Assembly {
         var retention = new RetentionKeeper(store, settings.retention(), environment);
         this.recurring = new RecurringEngine(
                 application.recurring(), store, new RecurringEngine.Parts(source, unitOfWork, watch, environment));
-        var sagas = application.sagas().isEmpty() ? null : newSagaEngine(types);
+        var sagas = application.sagas().isEmpty() ? null : newSagaEngine(types, relay);
         var subscriptions = new ArrayList<Subscription>(application.subscriptions());
         if (sagas != null) subscriptions.addAll(sagas.subscriptions());
         subscriptions.replaceAll(each -> QueueSubscription.from(each).resolvedBy(types));
@@ -216,7 +216,7 @@ public final class Assembly {
                 environment);
     }
 
-    private SagaEngine newSagaEngine(MessageTypes types) {
+    private SagaEngine newSagaEngine(MessageTypes types, @Nullable Relay relay) {
         var kept = storeFor("Sagas");
         var horizon = new Horizon(kept, environment);
         return SagaEngine.of(
@@ -233,6 +233,7 @@ public final class Assembly {
                         unitOfWork,
                         source,
                         watch,
+                        requireNonNull(relay)::instances,
                         environment));
     }
 

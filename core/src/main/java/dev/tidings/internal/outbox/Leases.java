@@ -4,6 +4,7 @@ import dev.tidings.RelaySettings;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
+import dev.tidings.spi.store.OutboxRecord;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the lanes of this instance: extends their leases, takes free lanes up to its share, and gives back the
- * others. For the relay's thread only.
+ * others. The share is all lanes or none, unless a relay is behind (ADR 38). For the relay's thread only.
  */
 final class Leases {
 
@@ -28,20 +29,22 @@ final class Leases {
     private final String owner;
     private final RelaySettings settings;
     private final Environment environment;
+    private final RelayLoad load;
     private final Map<Integer, LaneCursor> cursors = new HashMap<>();
     private long since; // of the last renewal
     private long due;
     private boolean begun;
     private boolean isBalanced;
     private int share = Lane.COUNT;
-    private int owners;
-    private long ownersChanged;
+    private volatile int owners = 1;
+    private long shareChanged;
 
     Leases(Lanes lanes, String owner, RelaySettings settings, Environment environment) {
         this.lanes = lanes;
         this.owner = owner;
         this.settings = settings;
         this.environment = environment;
+        this.load = new RelayLoad(settings);
     }
 
     Collection<LaneCursor> cursors() {
@@ -55,6 +58,20 @@ final class Leases {
     /** Returns whether this instance takes part in the sharing of lanes. */
     boolean begun() {
         return begun;
+    }
+
+    /** Returns whether another relay does all the work. */
+    boolean standBy() {
+        return share == 0 && cursors.isEmpty();
+    }
+
+    /** Returns the number of running relays. Any thread may ask. */
+    int owners() {
+        return owners;
+    }
+
+    void claimed(List<OutboxRecord> rows) {
+        load.claimed(rows, cursors.size(), environment.nanoTime());
     }
 
     Set<Integer> lanes() {
@@ -85,13 +102,17 @@ final class Leases {
 
     /**
      * Extends the leases and balances the lanes, if due. Call it between two batches, when no row is being published.
+     *
+     * @return whether it has given lanes back
      */
-    void keep() throws SQLException {
-        if (!needKeeping()) return;
+    boolean keep() throws SQLException {
+        if (!needKeeping()) return false;
         if (untilDue(environment.nanoTime()) == 0) renew();
         isBalanced = true;
-        if (cursors.size() > share) giveBack();
+        boolean hasSurplus = cursors.size() > share;
+        if (hasSurplus) giveBack();
         else if (cursors.size() < share) take();
+        return hasSurplus;
     }
 
     /** Extends the leases during a batch, if possible. Otherwise the batch ends with its leases. */
@@ -106,15 +127,16 @@ final class Leases {
 
     private void renew() throws SQLException {
         long now = environment.nanoTime(); // read first, so that the lease ends here before it ends in the database
-        var renewal = lanes.renew(owner, settings.lease());
+        var answer = lanes.renew(owner, settings.lease(), load.isBehind(now));
+        var renewal = answer.renewal();
         isBalanced = false;
         adopt(renewal.held());
-        if (!begun || renewal.owners() != owners) ownersChanged = now;
+        if (!begun || renewal.owners() != owners || answer.lanes() != share) shareChanged = now;
         owners = renewal.owners();
         since = now;
         begun = true;
         due = now + settings.lease().toNanos() / 3;
-        share = Math.ceilDiv(Lane.COUNT, Math.max(1, renewal.owners()));
+        share = answer.lanes();
     }
 
     /** Makes {@link #keep} ask again, because lanes are free, or may be lost after a failure of the database. */
@@ -141,7 +163,7 @@ final class Leases {
         if (!taken.isEmpty()) log.info("took lanes, owner={} lanes={} new={}", owner, cursors.size(), taken.size());
         // After a change, others give lanes back, or their leases end. Later the rest stays with them: shares round up.
         long now = environment.nanoTime();
-        if (cursors.size() < share && now - ownersChanged < 2 * settings.lease().toNanos())
+        if (cursors.size() < share && now - shareChanged < 2 * settings.lease().toNanos())
             due = now + settings.lease().toNanos() / 20;
     }
 

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the messages of the outbox, at least once and in order for each subject. It shares the lanes with the
- * relays of other instances, and has no transaction open while it waits for the broker.
+ * Publishes the messages of the outbox, at least once and in order for each subject. It holds lanes in turn with
+ * the relays of other instances, and has no transaction open while it waits for the broker.
  *
  * <p>Thread-safe. {@link #start()} and {@link #close} are idempotent, legal in any order and bounded in time.
  */
@@ -68,7 +68,7 @@ public final class Relay {
     private final OutboxLimit limit;
     private final BackgroundTask task;
     private final ReentrantLock lifecycle = new ReentrantLock();
-    private OutboxSignal.@Nullable Listening listening; // guarded by lifecycle
+    private volatile OutboxSignal.@Nullable Listening listening; // written under lifecycle
     private final AtomicBoolean lanesAreFree = new AtomicBoolean();
     private volatile long lanesHere; // one bit for each lane
     private int turn;
@@ -160,6 +160,11 @@ public final class Relay {
     /** Returns how many lanes this relay holds. */
     public int lanes() {
         return Long.bitCount(lanesHere);
+    }
+
+    /** Returns how many instances run a relay on this outbox. */
+    public int instances() {
+        return leases.owners();
     }
 
     /** Wakes the relays that hold the lanes of committed messages. */
@@ -280,7 +285,7 @@ public final class Relay {
     private long prepareBatch(long lanes) throws SQLException {
         if (broker.takesMessages()) {
             cutOffSince = null;
-            leases.keep();
+            if (leases.keep()) signal.sendForLanes(NO_LANES);
         } else {
             waitForBroker();
         }
@@ -300,6 +305,7 @@ public final class Relay {
         var room = batch == null ? new OutboxRecords.Limit(settings.batch(), settings.batchBytes()) : batch.room();
         var claim = records.claim(owner, positions, room);
         var rows = noteSeen(positions, claim);
+        leases.claimed(rows);
         if (!rows.isEmpty()) {
             if (batch == null) batch = new ClaimedRows(records, broker, leases, settings, environment);
             batch.add(rows);
@@ -345,6 +351,7 @@ public final class Relay {
         long lanes = 0;
         for (int lane : leases.lanes()) lanes |= UnreadLanes.of(lane);
         lanesHere = lanes;
+        requireNonNull(listening).standBy(leases.standBy());
     }
 
     /** Rotates the lanes, so that none always comes last. Those that search a range come first, as their turn is rare. */

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ public final class SagaEngine {
      * The parts that sagas use.
      *
      * @param source of this application's messages
+     * @param instances how many run on this store
      */
     public record Parts(
             SagaStore store,
@@ -61,6 +63,7 @@ public final class SagaEngine {
             UnitOfWork unitOfWork,
             URI source,
             HandlerWatch watch,
+            IntSupplier instances,
             Environment environment) {}
 
     private SagaEngine(Collection<Saga<?>> definitions, Parts parts) {

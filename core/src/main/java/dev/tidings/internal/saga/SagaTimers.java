@@ -22,10 +22,12 @@ import dev.tidings.spi.store.SagaStore.Asked;
 import dev.tidings.spi.store.SagaStore.Definition;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +44,7 @@ final class SagaTimers {
 
     private static final Duration SHORTEST_SLEEP = Duration.ofMillis(5);
 
-    /** Lets looks at the outbox gather, so that many share a transaction. */
+    /** Lets looks at the outbox gather, so that many share a transaction. It holds for all instances together. */
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
     private static final Duration NOT_FOR_US = Duration.ofMillis(200);
@@ -64,6 +66,7 @@ final class SagaTimers {
     private final @Nullable WaitUpkeep upkeep;
     private final UnitOfWork unitOfWork;
     private final HandlerWatch watch;
+    private final IntSupplier instances;
     private final FailurePauses setbacks = new FailurePauses(LONGEST_SLEEP, LONGEST_AFTER_FAILURE);
     private final BackgroundTask task;
     private volatile String underWay = LOOK;
@@ -87,6 +90,7 @@ final class SagaTimers {
         this.looks = new OutboxLooks(sagas, clock, parts);
         this.unitOfWork = parts.unitOfWork();
         this.watch = parts.watch();
+        this.instances = parts.instances();
         this.task = BackgroundTask.onOwnThread("tidings-sagas", parts.environment(), setbacks, this::pass);
     }
 
@@ -133,8 +137,12 @@ final class SagaTimers {
             if (task.isStopping()) return Duration.ZERO;
             if (!looked.sagas().contains(id)) any |= wakeOrPutOff(id);
         }
-        if (looked.changed() > 0) return due.size() < BATCH ? BETWEEN_LOOKS : SHORTEST_SLEEP;
+        if (looked.changed() > 0) return due.size() < BATCH ? untilNextLook() : SHORTEST_SLEEP;
         return any ? SHORTEST_SLEEP : NOT_FOR_US;
+    }
+
+    private Duration untilNextLook() {
+        return Collections.min(List.of(BETWEEN_LOOKS.multipliedBy(instances.getAsInt()), LONGEST_SLEEP));
     }
 
     /** After a failure, each saga looks in a transaction of its own. So only the culprit is put off. */

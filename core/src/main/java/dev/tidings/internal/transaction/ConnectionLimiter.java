@@ -43,14 +43,27 @@ public final class ConnectionLimiter {
     public static int sizeOf(DataSource pool) {
         for (var getter : SIZE_GETTERS.entrySet()) {
             try {
-                var type = Class.forName(getter.getKey(), false, ConnectionLimiter.class.getClassLoader());
-                return Math.max(0, (int)
-                        type.getMethod(getter.getValue()).invoke(type.isInstance(pool) ? pool : pool.unwrap(type)));
+                return Math.max(0, (int) ask(pool, getter.getKey(), getter.getValue()));
             } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
                 // It is another kind of pool.
             }
         }
         return 0;
+    }
+
+    /** Returns false only for a HikariCP without its detection of leaks. */
+    public static boolean mayReportLeaks(DataSource pool) {
+        try {
+            return (long) ask(pool, "com.zaxxer.hikari.HikariDataSource", "getLeakDetectionThreshold") != 0;
+        } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
+            return true;
+        }
+    }
+
+    private static Object ask(DataSource pool, String className, String getter)
+            throws ReflectiveOperationException, SQLException {
+        var type = Class.forName(className, false, ConnectionLimiter.class.getClassLoader());
+        return type.getMethod(getter).invoke(type.isInstance(pool) ? pool : pool.unwrap(type));
     }
 
     /** Returns whether all threads get equal connections. A wrapper or a subclass may route them by a tenant. */

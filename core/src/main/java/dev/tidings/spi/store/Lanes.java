@@ -14,6 +14,18 @@ public interface Lanes {
     /** Reports that an owner is alive, and extends the leases that it still holds. */
     Renewal renew(String owner, Duration lease) throws SQLException;
 
+    /**
+     * Renews as {@link #renew(String, Duration)} does, and returns how many lanes the owner should hold.
+     *
+     * <p>All owners get equal shares while one of them is behind, or uses the other method. An owner that falls behind keeps
+     * its share for one more renewal, so that the others are ready for its lanes. At other times the owner of lane 0 gets
+     * all lanes; if that lane is free, each caller does. By default, the shares are always equal.
+     */
+    default Share renew(String owner, Duration lease, boolean isBehind) throws SQLException {
+        var renewal = renew(owner, lease);
+        return new Share(renewal, Math.ceilDiv(Lane.COUNT, Math.max(1, renewal.owners())));
+    }
+
     /** Takes lanes that nobody holds, and returns the epoch of each. */
     Map<Integer, Long> take(String owner, int atMost, Duration lease) throws SQLException;
 
@@ -35,4 +47,7 @@ public interface Lanes {
             held = Map.copyOf(held);
         }
     }
+
+    /** A renewal, and the number of lanes that its owner should hold. */
+    record Share(Renewal renewal, int lanes) {}
 }

@@ -39,6 +39,13 @@ public interface OutboxSignal {
 
     /** Listens until it is closed. */
     interface Listening extends AutoCloseable {
+
+        /**
+         * Sets whether the relay stands by, without lanes. The store then need not pass on the signals of others, if it
+         * reports free lanes when this instance names one. Returns at once. By default, it does nothing.
+         */
+        default void standBy(boolean standsBy) {}
+
         @Override
         void close();
     }

@@ -7,8 +7,10 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The leases of lanes, in memory. Guarded by the database. */
@@ -17,6 +19,7 @@ final class MemoryLanes implements Lanes {
     private final MemoryDatabase database;
     private final Lease[] lanes = new Lease[Lane.COUNT];
     private final Map<String, Instant> owners = new HashMap<>(); // with the ends of their leases
+    private final Set<String> sharing = new HashSet<>();
 
     MemoryLanes(MemoryDatabase database) {
         this.database = database;
@@ -44,10 +47,16 @@ final class MemoryLanes implements Lanes {
 
     @Override
     public Renewal renew(String owner, Duration lease) {
+        return renew(owner, lease, true).renewal();
+    }
+
+    @Override
+    public Share renew(String owner, Duration lease, boolean isBehind) {
         database.lock();
         try {
             var now = database.now();
             owners.values().removeIf(end -> !end.isAfter(now));
+            sharing.retainAll(owners.keySet());
             owners.put(owner, now.plus(lease));
             var held = new HashMap<Integer, Long>();
             for (int lane = 0; lane < lanes.length; lane++) {
@@ -55,7 +64,11 @@ final class MemoryLanes implements Lanes {
                 lanes[lane] = lanes[lane].until(now.plus(lease));
                 held.put(lane, lanes[lane].epoch());
             }
-            return new Renewal(held, owners.size());
+            if (!isBehind) sharing.remove(owner);
+            int alone = held.containsKey(0) || lanes[0].hasEnded(now) ? Lane.COUNT : 0;
+            int share = sharing.isEmpty() ? alone : Math.ceilDiv(Lane.COUNT, owners.size());
+            if (isBehind) sharing.add(owner);
+            return new Share(new Renewal(held, owners.size()), share);
         } finally {
             database.unlock();
         }

@@ -3,6 +3,7 @@ package dev.tidings.torture.bug;
 import static dev.tidings.torture.bug.MethodReplacement.method;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxRecord;
@@ -124,8 +125,10 @@ enum OutboxBug implements SeededBug {
         @Override
         public DefectPatch planting() {
             Map<Integer, Long> believed = new ConcurrentHashMap<>();
-            return DefectPatch.store(store -> store.lanes(
-                            method(Lanes.class, "renew", (arguments, right) -> new Lanes.Renewal(believed, 1)))
+            return DefectPatch.store(store -> store.lanes(method(
+                            Lanes.class,
+                            "renew",
+                            (arguments, right) -> new Lanes.Share(new Lanes.Renewal(believed, 1), Lane.COUNT)))
                     .lanes(method(Lanes.class, "take", (arguments, right) -> {
                         var taken = (Map<?, ?>) requireNonNull(right.call(arguments));
                         taken.forEach((lane, epoch) -> believed.put((Integer) lane, (Long) epoch));
@@ -199,7 +202,8 @@ enum OutboxBug implements SeededBug {
     private static DefectPatch lease(Duration lease) {
         return DefectPatch.store(store -> store.lanes(method(
                         Lanes.class, "take", (arguments, right) -> right.call(arguments[0], arguments[1], lease)))
-                .lanes(method(Lanes.class, "renew", (arguments, right) -> right.call(arguments[0], lease))));
+                .lanes(method(
+                        Lanes.class, "renew", (arguments, right) -> right.call(arguments[0], lease, arguments[2]))));
     }
 
     @Override

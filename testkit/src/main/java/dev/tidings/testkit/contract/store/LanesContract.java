@@ -5,6 +5,7 @@ import static dev.tidings.testkit.contract.store.StoreSteps.SHORT;
 import static dev.tidings.testkit.contract.store.StoreSteps.eventually;
 import static dev.tidings.testkit.contract.store.StoreSteps.meanwhile;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
@@ -185,6 +186,49 @@ interface LanesContract {
         var taken = lanes().take("me", Lane.COUNT - 1, LONG);
 
         assertThat(ownerless()).hasSize(1).doesNotContainAnyElementsOf(taken.keySet());
+    }
+
+    @Test
+    default void the_owner_of_the_first_lane_gets_all_lanes() throws Exception {
+        assumeStandBy();
+        assertThat(share("active", false)).isEqualTo(Lane.COUNT);
+        assertThat(share("other", false)).isZero();
+
+        lanes().renew("active", SHORT, false);
+        eventually().until(() -> share("other", false) == Lane.COUNT);
+    }
+
+    @Test
+    default void all_owners_share_while_one_is_behind() throws Exception {
+        assumeStandBy();
+        assertThat(share("active", true)).as("the other is not ready").isEqualTo(Lane.COUNT);
+        assertThat(share("other", false)).isEqualTo(Lane.COUNT / 2);
+        assertThat(share("active", true)).isEqualTo(Lane.COUNT / 2);
+
+        assertThat(share("active", false)).isEqualTo(Lane.COUNT);
+        assertThat(share("other", false)).isZero();
+    }
+
+    @Test
+    default void all_owners_share_while_one_of_an_earlier_release_lives() throws Exception {
+        assumeStandBy();
+        lanes().renew("earlier", LONG);
+        assertThat(List.of(share("active", false), share("other", false))).containsOnly(22);
+
+        lanes().renew("earlier", SHORT);
+        eventually().until(() -> share("other", false) == 0);
+    }
+
+    /** Starts an owner of lane 0 and one without lanes. Skips the case for a store whose shares are always equal. */
+    private void assumeStandBy() throws Exception {
+        share("active", false);
+        lanes().take("active", Lane.COUNT, LONG);
+        lanes().release("active", List.of(1, 2));
+        assumeFalse(share("other", false) == Lane.COUNT / 2);
+    }
+
+    private int share(String owner, boolean isBehind) throws Exception {
+        return lanes().renew(owner, LONG, isBehind).lanes();
     }
 
     private Lanes lanes() {
