@@ -96,7 +96,7 @@ public final class RelaySettings {
     /**
      * Sets how often the relay looks for rows that no commit has signalled.
      *
-     * @param busy the interval after a busy time; default 20 ms. It doubles while the outbox is empty
+     * @param busy the interval after such rows were found; default 20 ms. It doubles while polls find none
      * @param idle the longest interval; default 1 s
      */
     public RelaySettings poll(Duration busy, Duration idle) {

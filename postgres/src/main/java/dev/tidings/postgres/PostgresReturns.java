@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.DeadLetterRecords;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.Returns;
@@ -76,7 +77,7 @@ final class PostgresReturns implements Returns {
     private static final int STEPS = 100;
 
     private final Database database;
-    private final Schema schema;
+
     private final String claim;
     private final String due;
     private final String renew;
@@ -87,11 +88,11 @@ final class PostgresReturns implements Returns {
     private final String keepRecord;
     private final String retryNow;
     private final Map<String, Place> places = new ConcurrentHashMap<>(); // by queue
-    private final Map<Set<String>, DueQueues> searches = new ConcurrentHashMap<>();
+    private final DueWork dueWork;
 
     PostgresReturns(Database database, Schema schema) {
         this.database = database;
-        this.schema = schema;
+        this.dueWork = new PostgresDueWork(database, schema);
         this.claim = schema.in(CLAIM);
         this.due = schema.in(DUE);
         this.renew = schema.in(RENEW);
@@ -125,8 +126,7 @@ final class PostgresReturns implements Returns {
 
     @Override
     public Set<String> dueQueues(Set<String> queues, Duration within) throws SQLException {
-        var search = searches.computeIfAbsent(Set.copyOf(queues), all -> new DueQueues(schema, all));
-        return database.call(connection -> search.find(connection, within));
+        return dueWork.find(queues, Set.of(), within).queues();
     }
 
     /**

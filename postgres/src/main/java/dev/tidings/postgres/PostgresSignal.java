@@ -32,12 +32,12 @@ final class PostgresSignal implements OutboxSignal {
 
     /**
      * A notification may be lost, so the commit does not wait for the disk. Selects whether a lane is free; its lease is
-     * searched backwards, as in {@code outbox_claim_new}.
+     * searched backwards, as in {@code outbox_claim_new}. The cast cuts a long channel as LISTEN does.
      */
     private static final String NOTIFY = """
         select (select expires_at < clock_timestamp() from {schema}.outbox_lane
                  where lane between ? and ? order by lane desc limit 1),
-               set_config('synchronous_commit', 'off', true), pg_notify(?, ?)""";
+               set_config('synchronous_commit', 'off', true), pg_notify(?::name, ?)""";
 
     /** A busy relay polls more often than this anyway. */
     private static final Duration FURTHEST_APART = Duration.ofMillis(100);

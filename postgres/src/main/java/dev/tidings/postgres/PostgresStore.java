@@ -15,6 +15,7 @@ import dev.tidings.spi.store.Announcements;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.MessageHistory;
@@ -301,5 +302,10 @@ public final class PostgresStore implements Store {
     @Override
     public TroubleRecords troubles() {
         return new PostgresTroubles(database, schema);
+    }
+
+    @Override
+    public DueWork dueWork() {
+        return new PostgresDueWork(database, schema);
     }
 }

@@ -3,6 +3,8 @@ package dev.tidings.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.spi.store.DueWork;
+import dev.tidings.spi.store.SagaStore;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;
@@ -47,5 +49,14 @@ class DueQueuesTest {
 
         world.execute("delete from {schema}.unhandled");
         await().until(() -> returns.dueQueues(queues, SECOND).isEmpty());
+    }
+
+    @Test
+    void a_store_with_only_later_work_lets_all_loops_rest() throws SQLException {
+        world.start(application -> application.types(Moved.class))
+                .inTransaction(tx -> tx.schedule(Duration.ofHours(1), new Moved("chair", 1)));
+
+        assertThat(world.store().dueWork().find(Set.of("idle"), Set.of(new SagaStore.Definition("order", 1)), SECOND))
+                .isEqualTo(new DueWork.Found(Set.of(), false, false, false));
     }
 }

@@ -31,6 +31,7 @@ import dev.tidings.spi.store.OutboxRecords.Position;
 import dev.tidings.spi.store.OutboxRecords.Settled;
 import dev.tidings.spi.store.OutboxRecords.Sweep;
 import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaStore.Definition;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.UnhandledMessage;
@@ -230,6 +231,9 @@ final class Statements {
                     returns.release(claims);
                 }));
         // Another set each time, so that the search begins at the lowest time.
+        all.put(
+                "find due work",
+                () -> store.dueWork().find(Set.of(QUEUE), Set.of(new SagaStore.Definition("order", 1)), NOW));
         all.put("find due queues", () -> returns.dueQueues(Set.of(QUEUE, "idle" + ++number), NOW));
         all.put("recall dead letters", () -> returns.recall(QUEUE, List.of("thing.moved"), 0));
         all.put(

@@ -12,6 +12,7 @@ import dev.tidings.spi.store.Announcements;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.MessageHistory;
@@ -171,5 +172,10 @@ public abstract class ForwardingStore implements Store {
     @Override
     public @Nullable TroubleRecords troubles() {
         return store.troubles();
+    }
+
+    @Override
+    public DueWork dueWork() {
+        return store.dueWork();
     }
 }

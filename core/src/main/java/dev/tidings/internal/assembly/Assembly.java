@@ -13,6 +13,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
 import dev.tidings.eventstore.EventStore;
+import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.KeepAlive;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
@@ -48,13 +49,16 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Topology;
 import dev.tidings.spi.monitoring.MessageTracing;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -160,6 +164,7 @@ public final class Assembly {
         if (recorder != null)
             parts.add(Part.startedBy(() -> recorder.start(contact.isDatabaseUp(), trends))
                     .at(STOP_REPORTS, recorder::close));
+        if (store != null && relay != null) parts.add(dueWatch(store, relay, sagas));
         parts.add(Part.startedBy(consumers::start).at(AWAIT_HANDLERS, () -> consumers.close(settings.drainTimeout())));
         parts.add((application.hasWork() ? Part.startedBy(watch::start) : Part.withoutStart())
                 .at(STOP_REPORTS, watch::stop));
@@ -178,6 +183,18 @@ public final class Assembly {
         // A simulated process has no JVM of its own.
         if (application.hasWork() && environment.equals(Environment.system())) parts.add(keepAlive());
         this.lifecycle = new Lifecycle(parts, settings.drainTimeout(), environment);
+    }
+
+    private Part dueWatch(Store store, Relay relay, @Nullable SagaEngine sagas) {
+        var loops = new ArrayList<Consumer<DueWork.Found>>(List.of(relay::found, consumers::found));
+        if (sagas != null) loops.add(sagas::found);
+        var due = new DueWatch(
+                store.dueWork(),
+                consumers.storedQueues(),
+                sagas == null ? Set.of() : sagas.definitions(),
+                loops,
+                environment);
+        return Part.startedBy(due::start).at(STOP_CHORES, due::stop);
     }
 
     private static Part keepAlive() {

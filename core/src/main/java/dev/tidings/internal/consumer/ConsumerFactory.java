@@ -22,7 +22,6 @@ import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.RawMessages;
 import dev.tidings.internal.consumer.intake.ReturnReader;
-import dev.tidings.internal.consumer.intake.ReturnWatch;
 import dev.tidings.internal.consumer.pipeline.AttemptReport;
 import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
@@ -119,11 +118,9 @@ final class ConsumerFactory {
         return consumer;
     }
 
-    /** Returns the watch for the consumers that were built so far; null without a store. */
-    @Nullable
-    ReturnWatch returnWatch() {
-        var unhandled = parts.unhandled();
-        return unhandled == null ? null : new ReturnWatch(unhandled.returns(), returnReaders, parts.environment());
+    /** Returns those of the consumers that were built so far. */
+    List<ReturnReader> returnReaders() {
+        return List.copyOf(returnReaders);
     }
 
     private HandlerCalls callsOf(String queue, @Nullable Duration timeout) {

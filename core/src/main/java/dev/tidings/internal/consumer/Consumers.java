@@ -7,7 +7,7 @@ import dev.tidings.Pauses;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
-import dev.tidings.internal.consumer.intake.ReturnWatch;
+import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
@@ -21,6 +21,7 @@ import dev.tidings.spi.Topology;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.Claimed;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Unhandled;
 import java.sql.SQLException;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +50,7 @@ public final class Consumers {
     private final @Nullable Unhandled unhandled;
     private final @Nullable InboxKeeper keeper;
     private final @Nullable PauseWatch pauses;
-    private final @Nullable ReturnWatch retries;
+    private final List<ReturnReader> retries;
 
     private Consumers(
             Environment environment,
@@ -57,7 +59,7 @@ public final class Consumers {
             @Nullable Unhandled unhandled,
             @Nullable InboxKeeper keeper,
             @Nullable PauseWatch pauses,
-            @Nullable ReturnWatch retries) {
+            List<ReturnReader> retries) {
         this.environment = environment;
         this.subscriptions = subscriptions;
         this.consumers = consumers;
@@ -120,7 +122,7 @@ public final class Consumers {
                 parts.unhandled(),
                 memory == null ? null : memory.keeper(),
                 watchOf(consumers, parts),
-                factory.returnWatch());
+                factory.returnReaders());
     }
 
     /** The queue for a saga's events is exempt: the tables decide there, and the broker holds its timeouts back. */
@@ -172,6 +174,15 @@ public final class Consumers {
         return states;
     }
 
+    /** Returns the queues whose messages can wait in the store. */
+    public Set<String> storedQueues() {
+        return retries.stream().map(ReturnReader::queue).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public void found(DueWork.Found work) {
+        for (var reader : retries) reader.found(work);
+    }
+
     public List<ConsumerState> states() {
         return consumers.stream().map(QueueConsumer::state).toList();
     }
@@ -180,7 +191,6 @@ public final class Consumers {
     public void start() {
         if (keeper != null && !consumers.isEmpty()) keeper.start();
         if (pauses != null && !consumers.isEmpty()) pauses.start();
-        if (retries != null) retries.start();
         consumers.forEach(QueueConsumer::start);
     }
 
@@ -195,7 +205,6 @@ public final class Consumers {
         var unbegun = new ArrayList<Claimed>();
         var givenBack = new CountDownLatch(1);
         var steps = new ArrayList<Runnable>();
-        if (retries != null) steps.add(retries::stop);
         for (var consumer : consumers) steps.add(() -> consumer.stopFetching(unbegun));
         steps.add(() -> giveBack(unbegun, givenBack));
         for (var consumer : consumers) steps.add(() -> consumer.awaitHandlers(until(deadline)));

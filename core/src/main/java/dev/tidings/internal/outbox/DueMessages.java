@@ -2,7 +2,9 @@ package dev.tidings.internal.outbox;
 
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.spi.Environment;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Schedule;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,6 +23,7 @@ final class DueMessages {
     private final Schedule schedule;
     private final Runnable moved;
     private final BackgroundTask task;
+    private final IdlePoll poll;
 
     /** @param moved called when there are new messages in the outbox */
     DueMessages(Schedule schedule, Runnable moved, Environment environment) {
@@ -28,6 +31,11 @@ final class DueMessages {
         this.moved = moved;
         this.task = BackgroundTask.of(
                 "tidings-schedule", environment, new FailurePauses(LONGEST_SLEEP, LONGEST_PAUSE), this::move);
+        this.poll = new IdlePoll(task::wake, environment);
+    }
+
+    void found(DueWork.Found work) {
+        poll.found(work.schedule());
     }
 
     void start() {
@@ -39,6 +47,7 @@ final class DueMessages {
     }
 
     private Duration move() throws SQLException {
+        if (poll.skip()) return LONGEST_SLEEP;
         var moving = schedule.move(BATCH);
         if (moving.count() > 0) moved.run();
         return untilNext(moving);

@@ -6,9 +6,11 @@ import dev.tidings.RelaySettings;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
@@ -65,6 +67,7 @@ public final class Relay {
     private final CursorCheck check;
     private final Floors floors;
     private final UnreadLanes unread;
+    private final IdlePoll poll;
     private final OutboxLimit limit;
     private final BackgroundTask task;
     private final ReentrantLock lifecycle = new ReentrantLock();
@@ -99,6 +102,7 @@ public final class Relay {
         this.limit = new OutboxLimit(view, settings.maxWaiting(), environment);
         this.floors = new Floors(records, owner, settings, environment);
         this.unread = new UnreadLanes(settings);
+        this.poll = new IdlePoll(this::wakeHere, environment);
         this.task = BackgroundTask.onOwnThread(
                 "tidings-relay", environment, new FailurePauses(FIRST_PAUSE, LONGEST_PAUSE), new Relaying());
     }
@@ -167,6 +171,11 @@ public final class Relay {
         return leases.owners();
     }
 
+    public void found(DueWork.Found work) {
+        poll.found(work.outbox());
+        due.found(work);
+    }
+
     /** Wakes the relays that hold the lanes of committed messages. */
     void wake(List<PendingMessage> messages) {
         long lanes = 0;
@@ -211,6 +220,7 @@ public final class Relay {
         @Override
         public Duration run() throws SQLException, InterruptedException {
             if (lanesAreFree.getAndSet(false)) leases.lookAgain();
+            unread.skipIfIdle(poll, environment.nanoTime());
             boolean published = pass(unread.begin(environment.nanoTime()));
             long now = environment.nanoTime();
             var sleep = unread.end(published, expectsMore(), now, untilDue(now));

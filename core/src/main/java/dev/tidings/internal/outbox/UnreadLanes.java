@@ -1,9 +1,13 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.background.DueWatch;
+import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -48,6 +52,11 @@ final class UnreadLanes {
         signalled.set(true);
     }
 
+    /** Puts off a poll that is due, if the shared query runs as often and has found the outbox empty. */
+    void skipIfIdle(IdlePoll poll, long now) {
+        if (now - pollAt >= 0 && idle.compareTo(DueWatch.EVERY) >= 0 && poll.skip()) pollAt = now + idle.toNanos();
+    }
+
     /** Begins a pass, and returns its lanes. The next pass reads all, unless this one proves that it left no rows. */
     long begin(long now) {
         announced = committed.getAndSet(0);
@@ -81,8 +90,10 @@ final class UnreadLanes {
      */
     Duration end(boolean published, boolean expectsMore, long now, long atMost) {
         var longest = expectsMore ? EXPECTING : settings.idlePoll();
-        if (published) idle = settings.busyPoll();
+        if (published && mayHaveLeftRows) idle = settings.busyPoll();
         else if (readsAll) idle = idle.multipliedBy(2);
+        // Signals announce the rows, so frequent polls of all lanes would only stand in their way.
+        if (published && idle.compareTo(EXPECTING) > 0) idle = Collections.max(List.of(EXPECTING, settings.busyPoll()));
         if (idle.compareTo(longest) > 0) idle = longest;
         long sleep = Math.min(idle.toNanos(), atMost);
         if (!readsAll) sleep = Math.clamp(pollAt - now, 0, sleep);

@@ -11,12 +11,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,7 @@ final class OutboxLooks {
     }
 
     /**
-     * @param sagas those that were due for nothing but a look
+     * @param sagas those that were due for nothing but a look, or are due no longer
      * @param changed how many of them were stored; another transaction has the others
      */
     record Looked(Set<UUID> sagas, int changed) {
@@ -65,12 +65,16 @@ final class OutboxLooks {
 
     private Looked at(List<UUID> due, Connection transaction) throws SQLException {
         var looks = new ArrayList<Look>();
+        var dealtWith = new HashSet<UUID>();
         var before = clock.now();
         for (var timers : store.timers(transaction, due)) {
-            var look = lookOf(timers, before);
+            var time = timers.due();
+            boolean isDue = time != null && !time.isAfter(before); // another instance may have been quicker
+            var look = isDue ? lookOf(timers, before) : null;
             if (look != null) looks.add(look);
+            if (look != null || !isDue) dealtWith.add(timers.id());
         }
-        if (looks.isEmpty()) return Looked.NONE;
+        if (looks.isEmpty()) return new Looked(dealtWith, 0);
         var commands = looks.stream()
                 .flatMap(look -> look.commands().stream())
                 .map(Command::messageId)
@@ -78,8 +82,7 @@ final class OutboxLooks {
         var waiting = commands.isEmpty() ? Set.<String>of() : store.whichMayWait(transaction, source, commands);
         var now = clock.now(); // after the answer, so that no timeout begins before its command has left
         var after = looks.stream().map(look -> after(look, waiting, now)).toList();
-        return new Looked(
-                after.stream().map(Timers::id).collect(Collectors.toSet()), store.changeTimers(transaction, after));
+        return new Looked(dealtWith, store.changeTimers(transaction, after));
     }
 
     /** Returns null if the saga needs a transaction of its own. That transaction also reports a misfit. */

@@ -13,6 +13,7 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaWaits;
@@ -184,6 +185,14 @@ public final class SagaEngine {
         } catch (OtherVersionException e) {
             throw new ConfigurationException(e.getMessage() + ".", e);
         }
+    }
+
+    public Set<SagaStore.Definition> definitions() {
+        return timers.definitions();
+    }
+
+    public void found(DueWork.Found work) {
+        timers.found(work);
     }
 
     /** Stops the timers. Idempotent. */

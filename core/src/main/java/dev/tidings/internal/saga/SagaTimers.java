@@ -9,6 +9,7 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.personal.UsedKeys;
@@ -16,6 +17,7 @@ import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.saga.OutboxLooks.Looked;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.saga.Saga;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaStore.Asked;
@@ -26,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +47,7 @@ final class SagaTimers {
 
     private static final Duration SHORTEST_SLEEP = Duration.ofMillis(5);
 
-    /** Lets looks at the outbox gather, so that many share a transaction. It holds for all instances together. */
+    /** Lets looks at the outbox gather, so that many share a transaction.  */
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
     private static final Duration NOT_FOR_US = Duration.ofMillis(200);
@@ -69,6 +72,7 @@ final class SagaTimers {
     private final IntSupplier instances;
     private final FailurePauses setbacks = new FailurePauses(LONGEST_SLEEP, LONGEST_AFTER_FAILURE);
     private final BackgroundTask task;
+    private final IdlePoll poll;
     private volatile String underWay = LOOK;
 
     SagaTimers(
@@ -92,6 +96,15 @@ final class SagaTimers {
         this.watch = parts.watch();
         this.instances = parts.instances();
         this.task = BackgroundTask.onOwnThread("tidings-sagas", parts.environment(), setbacks, this::pass);
+        this.poll = new IdlePoll(task::wake, parts.environment());
+    }
+
+    Set<Definition> definitions() {
+        return Set.copyOf(definitions);
+    }
+
+    void found(DueWork.Found work) {
+        poll.found(work.sagas());
     }
 
     void start() {
@@ -115,7 +128,7 @@ final class SagaTimers {
     }
 
     private Duration pass() throws SQLException {
-        var sleep = wakeThoseDue();
+        var sleep = poll.skip() ? LONGEST_SLEEP : wakeThoseDue();
         return upkeep != null && !task.isStopping() && upkeep.goOn() ? SHORTEST_SLEEP : sleep;
     }
 
@@ -137,12 +150,14 @@ final class SagaTimers {
             if (task.isStopping()) return Duration.ZERO;
             if (!looked.sagas().contains(id)) any |= wakeOrPutOff(id);
         }
-        if (looked.changed() > 0) return due.size() < BATCH ? untilNextLook() : SHORTEST_SLEEP;
+        if (!any && 2 * looked.changed() < looked.sagas().size()) return inTurn(NOT_FOR_US);
+        if (looked.changed() > 0) return due.size() < BATCH ? inTurn(BETWEEN_LOOKS) : SHORTEST_SLEEP;
         return any ? SHORTEST_SLEEP : NOT_FOR_US;
     }
 
-    private Duration untilNextLook() {
-        return Collections.min(List.of(BETWEEN_LOOKS.multipliedBy(instances.getAsInt()), LONGEST_SLEEP));
+    /** Stretches a pause, so that all instances together look as often as one would. */
+    private Duration inTurn(Duration pause) {
+        return Collections.min(List.of(pause.multipliedBy(instances.getAsInt()), LONGEST_SLEEP));
     }
 
     /** After a failure, each saga looks in a transaction of its own. So only the culprit is put off. */

@@ -123,4 +123,10 @@ public interface Store {
     default @Nullable SagaWaits sagaWaits() {
         return null;
     }
+
+    /** Returns the shared poll of idle loops. By default it knows only the queues, and the other loops poll for themselves. */
+    default DueWork dueWork() {
+        return (queues, sagas, within) ->
+                new DueWork.Found(unhandled().returns().dueQueues(queues, within), true, true, true);
+    }
 }

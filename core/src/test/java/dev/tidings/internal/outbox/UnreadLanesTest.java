@@ -43,13 +43,26 @@ class UnreadLanesTest {
 
     @Test
     void steady_commits_do_not_put_off_the_poll() {
-        for (long now = 0; now < 20 * MILLIS; now += MILLIS) {
+        for (long now = 0; now < 40 * MILLIS; now += MILLIS) {
             unread.add(UnreadLanes.of(3));
             assertThat(unread.begin(now)).isEqualTo(UnreadLanes.of(3));
             finish(now, claim(List.of(row(3, false, 1))));
         }
 
-        assertThat(unread.begin(20 * MILLIS)).isEqualTo(UnreadLanes.ALL);
+        assertThat(unread.begin(40 * MILLIS)).isEqualTo(UnreadLanes.ALL);
+    }
+
+    @Test
+    void only_a_row_without_a_signal_makes_polls_frequent() {
+        for (boolean isAnnounced : List.of(true, true, false)) {
+            if (isAnnounced) unread.add(UnreadLanes.of(3));
+            unread.addAll();
+            unread.begin(1);
+            unread.finished(claim(List.of(row(3, false, 1))));
+
+            assertThat(unread.end(true, false, 1, Long.MAX_VALUE).toMillis())
+                    .isIn(isAnnounced ? List.of(80L, 100L) : List.of(20L));
+        }
     }
 
     @Test

@@ -27,10 +27,10 @@ final class Loops implements Environment {
     /** Precedes the name of a projection. */
     static final String PROJECTION = "tidings-projection-";
 
-    /** Tells the loops of the queues whether to look. */
-    private static final String RETRIES = "tidings-retries";
+    /** Tells the loops of the queues, the schedule and the sagas whether to look. */
+    private static final String DUE_WORK = "tidings-due-work";
 
-    private static final Set<String> SINGLE = Set.of(SCHEDULE, SAGAS, PAUSES, RETRIES);
+    private static final Set<String> SINGLE = Set.of(SCHEDULE, SAGAS, PAUSES, DUE_WORK);
     private static final Duration LEAP = Duration.ofHours(1);
 
     /**
@@ -50,7 +50,7 @@ final class Loops implements Environment {
 
     /** Ends the sleep of the loops whose names begin like this, or skips their next sleep. */
     void wake(String name) {
-        if (name.endsWith(RETURNS)) wake(RETRIES);
+        if (name.endsWith(RETURNS) || name.equals(SCHEDULE) || name.equals(SAGAS)) wake(DUE_WORK);
         sleeps.forEach((loop, sleep) -> {
             if (!loop.startsWith(name)) return;
             woken.add(loop);

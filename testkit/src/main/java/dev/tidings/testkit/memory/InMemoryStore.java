@@ -22,6 +22,7 @@ import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Attention.Count;
 import dev.tidings.spi.store.Backlog;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.MessageHistory;
@@ -36,11 +37,13 @@ import dev.tidings.spi.store.Store;
 import dev.tidings.spi.store.Unhandled;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory store for tests. It passes {@link StoreContract}. Its connections support transactions and savepoints,
@@ -238,5 +241,21 @@ public final class InMemoryStore implements Store, StoreFixture {
                 .map(each -> new Count(each.getKey(), "", each.getValue()))
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public DueWork dueWork() {
+        return (queues, definitions, within) -> {
+            var due = sagas.due(definitions, 1);
+            return new DueWork.Found(
+                    unhandled.returns().dueQueues(queues, within),
+                    !due.ids().isEmpty() || isWithin(due.untilNext(), within),
+                    isWithin(outbox.schedule().move(0).untilNext(), within),
+                    outboxView.status().pending() > 0);
+        };
+    }
+
+    private static boolean isWithin(@Nullable Duration until, Duration within) {
+        return until != null && until.compareTo(within) <= 0;
     }
 }

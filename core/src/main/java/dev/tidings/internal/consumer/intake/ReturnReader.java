@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.CircuitBreaker.State;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.internal.consumer.concurrency.Gates;
@@ -13,6 +14,7 @@ import dev.tidings.internal.consumer.concurrency.Stopping;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Claimed;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.Returns;
 import java.sql.SQLException;
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings the messages of one queue back from the store when they are due. It claims up to twice the concurrency, or
  * fewer if they are large, and renews the claims until the messages have ended. It polls the store, except while the
- * {@link ReturnWatch} reports that nothing is due. Thread-safe.
+ * {@link DueWatch} reports that nothing is due. Thread-safe.
  */
 public final class ReturnReader {
 
@@ -130,20 +132,16 @@ public final class ReturnReader {
         task.wake();
     }
 
-    String queue() {
+    public String queue() {
         return queue;
     }
 
-    /** Leaves out the polls of this time, unless this instance makes a message due itself. */
-    void nothingIsDue(Duration trustedFor) {
-        quietUntil = environment.nanoTime() + trustedFor.toNanos();
-    }
-
-    /** Polls from now on, and at once if polls were left out. */
-    void somethingIsDue() {
+    /** Leaves out the polls while the watch finds nothing, unless this instance makes a message due itself. */
+    public void found(DueWork.Found work) {
+        boolean isDue = work.queues().contains(queue);
         boolean wasQuiet = isQuiet();
-        quietUntil = environment.nanoTime();
-        if (wasQuiet) wake();
+        quietUntil = environment.nanoTime() + (isDue ? 0 : DueWatch.TRUSTED_FOR.toNanos());
+        if (isDue && wasQuiet) wake();
     }
 
     private boolean isQuiet() {

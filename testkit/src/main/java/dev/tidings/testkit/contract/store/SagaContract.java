@@ -299,6 +299,18 @@ interface SagaContract {
         assertThat(view(id).failing()).isNull();
     }
 
+    @Test
+    default void due_work_names_a_saga_that_is_due_soon() throws Exception {
+        var unused = due("soon", Instant.now().plusSeconds(600));
+
+        assertThat(fixture()
+                        .store()
+                        .dueWork()
+                        .find(Set.of(), Set.copyOf(CONTRACT), Duration.ofHours(1))
+                        .sagas())
+                .isTrue();
+    }
+
     private SagaView view(UUID id) throws SQLException {
         return requireNonNull(fixture().store().sagas().find(id));
     }

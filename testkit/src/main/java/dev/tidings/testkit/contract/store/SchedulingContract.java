@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -243,6 +244,15 @@ interface SchedulingContract {
         }
 
         eventually().until(() -> schedule.move(10).count() == 1);
+    }
+
+    @Test
+    default void due_work_names_the_schedule_and_the_outbox() throws Exception {
+        scheduled("s", "soon", later());
+        StoreSteps.publish(fixture(), "s", "now");
+
+        assertThat(fixture().store().dueWork().find(Set.of(), Set.of(), Duration.ofHours(2)))
+                .matches(found -> found.schedule() && found.outbox());
     }
 
     private void scheduled(String subject, String text, Instant due) throws Exception {

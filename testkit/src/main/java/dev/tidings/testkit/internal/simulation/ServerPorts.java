@@ -2,6 +2,7 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.eventstore.Projections;
 import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Lane;
@@ -196,5 +197,10 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
     @Override
     public Recurrences recurrences() {
         return port(Recurrences.class, InMemoryStore::recurrences);
+    }
+
+    @Override
+    public DueWork dueWork() {
+        return port(DueWork.class, InMemoryStore::dueWork);
     }
 }

@@ -2,6 +2,7 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Tidings;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.contract.store.StoreFixture;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.time.Duration;
@@ -38,6 +39,11 @@ public final class Service {
         /** Adds published types and subscriptions. */
         void configure(Tidings.Builder builder, SimulatedProcess process);
 
+        /** Returns the store as this instance uses it. */
+        default Store adapt(Store store) {
+            return store;
+        }
+
         /** Called after the build, before the start. */
         default void built(Tidings tidings) {}
 
@@ -66,7 +72,7 @@ public final class Service {
                 .broker(broker)
                 .format(world.format())
                 .store(new SimulatedStore(
-                        connected.store(),
+                        application.adapt(connected.store()),
                         connected.dataSource(),
                         started,
                         world.mishaps(),

@@ -4,6 +4,7 @@ import dev.tidings.Pauses;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.DeduplicationResult;
+import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;
@@ -330,5 +331,10 @@ public final class SimulatedStore extends ForwardingStore {
     @Override
     public ProjectionLog projectionLog() {
         return projectionLog;
+    }
+
+    @Override
+    public DueWork dueWork() {
+        return port(DueWork.class, super.dueWork());
     }
 }

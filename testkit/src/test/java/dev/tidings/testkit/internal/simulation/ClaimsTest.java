@@ -104,18 +104,18 @@ class ClaimsTest {
     void due_messages_are_polled_once_a_second() {
         stage.start("one", takesAtItsSecondTry(Duration.ZERO));
         stage.passes(ofSeconds(10));
-        int before = stage.called("Returns.dueQueues").size();
+        int before = stage.called("DueWork.find").size();
 
         stage.passes(ofSeconds(100));
 
-        assertThat(stage.called("Returns.dueQueues").size() - before).isBetween(95, 105);
+        assertThat(stage.called("DueWork.find").size() - before).isBetween(95, 105);
     }
 
     @Test
     void polls_slow_down_during_a_database_outage() {
         stage.start("one", takesAtItsSecondTry(Duration.ZERO));
         stage.silence("Returns.claim");
-        stage.silence("Returns.dueQueues");
+        stage.silence("DueWork.find");
         stage.passes(ofSeconds(10));
         int before = stage.called("Returns.claim").size();
 

@@ -28,7 +28,7 @@ class IdleQueuesTest {
     void the_calls_of_an_idle_instance_do_not_depend_on_its_queues() {
         var few = idleCalls(1);
 
-        assertThat(few).containsEntry("Returns.dueQueues", 20).doesNotContainKey("Returns.claim");
+        assertThat(few).containsEntry("DueWork.find", 20).doesNotContainKey("Returns.claim");
         assertThat(idleCalls(40)).isEqualTo(few);
     }
 
@@ -74,7 +74,7 @@ class IdleQueuesTest {
     @Test
     void a_queue_polls_for_itself_while_the_shared_query_fails() {
         failOnce(ofHours(1));
-        stage.refuse("Returns.dueQueues", "42501");
+        stage.refuse("DueWork.find", "42501");
         stage.passes(ofSeconds(2));
 
         assertThat(timeOfRetryNow()).isLessThan(POLL);

@@ -37,7 +37,7 @@ class LanesTest {
     @Test
     void slow_publishes_do_not_cost_a_relay_its_lanes() {
         var one = relays.start("one").instance();
-        relays.start("two");
+        relays.startOfEarlierRelease("two");
         stage.passes(ofSeconds(30));
         relays.publishingTakes(ofSeconds(1));
 
@@ -103,9 +103,9 @@ class LanesTest {
     }
 
     @Test
-    void instances_share_the_lanes_after_each_change() {
+    void beside_an_earlier_release_instances_share_the_lanes_after_each_change() {
         var one = relays.start("one");
-        var two = relays.start("two");
+        var two = relays.startOfEarlierRelease("two");
         stage.passes(ofSeconds(30));
 
         relays.publish(one.instance(), 400);
@@ -131,9 +131,9 @@ class LanesTest {
         stage.passes(ofSeconds(30));
         one.closesAndLives();
         stage.passes(ofSeconds(10));
-        int moves = stage.called("Schedule.move").size();
+        int moves = stage.called("DueWork.find").size();
         stage.passes(ofSeconds(100));
-        assertThat(stage.called("Schedule.move").size() - moves)
+        assertThat(stage.called("DueWork.find").size() - moves)
                 .as("by one only")
                 .isBetween(99, 101);
         var before = stage.now();
@@ -141,7 +141,7 @@ class LanesTest {
         relays.publishEach(one, 20);
 
         assertThat(relays.by("two")).isEqualTo(20);
-        assertThat(stage.now().minus(before)).isLessThan(ofMillis(50));
+        assertThat(relays.sent().getLast().at().minus(before)).isLessThan(ofMillis(50));
     }
 
     @Test
@@ -155,13 +155,13 @@ class LanesTest {
 
         relays.publish(two, 100);
 
-        assertThat(stage.now().minus(before)).isLessThan(ofMillis(50));
+        assertThat(relays.sent().getLast().at().minus(before)).isLessThan(ofMillis(50));
     }
 
     /** Three relays hold 22, 22 and 20 lanes. */
     @Test
     void a_relay_with_the_smaller_share_stops_hurrying() {
-        for (var name : List.of("one", "two", "three")) relays.start(name);
+        for (var name : List.of("one", "two", "three")) relays.startOfEarlierRelease(name);
         stage.passes(ofMinutes(1));
         int before = stage.called("Lanes.renew").size();
 
@@ -173,7 +173,7 @@ class LanesTest {
     @Test
     void each_relay_takes_only_its_share_of_free_lanes() {
         var one = relays.start("one").instance();
-        relays.start("two");
+        relays.startOfEarlierRelease("two");
         relays.start("three");
         stage.passes(ofMinutes(1));
         int before = stage.called("Lanes.release").size();
@@ -190,7 +190,7 @@ class LanesTest {
     @Test
     void scheduled_messages_leave_on_time_from_any_relay() {
         var one = relays.start("one").instance();
-        relays.start("two");
+        relays.startOfEarlierRelease("two");
         stage.passes(ofSeconds(30));
         one.transacts(tx -> {
             for (int door = 0; door < 100; door++)
@@ -219,7 +219,7 @@ class LanesTest {
     @Test
     void a_relay_without_its_broker_gives_up_its_lanes() {
         var one = relays.start("one");
-        var two = relays.start("two");
+        var two = relays.startOfEarlierRelease("two");
         stage.passes(ofSeconds(30));
         one.cutOff(true);
         var since = stage.now();
@@ -231,7 +231,7 @@ class LanesTest {
         stage.passes(ofSeconds(20));
         var before = stage.now();
         relays.publishEach(one.instance(), 20);
-        assertThat(stage.now().minus(before))
+        assertThat(relays.sent().getLast().at().minus(before))
                 .as("its own messages leave at once")
                 .isLessThan(ofMillis(50));
         one.cutOff(false);
@@ -244,7 +244,7 @@ class LanesTest {
     @Test
     void short_broker_outages_do_not_move_lanes() {
         var one = relays.start("one");
-        relays.start("two");
+        relays.startOfEarlierRelease("two");
         stage.passes(ofSeconds(30));
 
         one.cutOff(true);
@@ -262,12 +262,12 @@ class LanesTest {
     @Test
     void a_committed_message_leaves_at_once_from_any_relay() {
         var one = relays.start("one").instance();
-        relays.start("two");
+        relays.startOfEarlierRelease("two");
         stage.passes(ofMinutes(1));
         var before = stage.now();
 
         relays.publish(one, 100);
 
-        assertThat(stage.now().minus(before)).isLessThan(ofMillis(50));
+        assertThat(relays.sent().getLast().at().minus(before)).isLessThan(ofMillis(50));
     }
 }

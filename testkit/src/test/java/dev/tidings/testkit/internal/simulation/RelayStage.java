@@ -68,6 +68,14 @@ final class RelayStage {
         return new Sender(name, relay);
     }
 
+    /** Starts an instance whose relay always shares the lanes. */
+    Sender startOfEarlierRelease(String name) {
+        stage.adaptStores(AlwaysSharing::in);
+        var sender = start(name);
+        stage.adaptStores(store -> store);
+        return sender;
+    }
+
     /** Returns the number of committed messages that have not left. */
     long pending() {
         return stage.store().outboxView().status().pending();
@@ -86,9 +94,10 @@ final class RelayStage {
     void publishEach(Instance instance, int count) {
         for (int door = 0; door < count; door++) {
             var bell = new BellPressed("door" + door, 1);
+            int before = sent.size();
             instance.transacts(tx -> tx.publish(bell));
             stage.passes(ofMillis(1));
-            stage.until(() -> pending() == 0);
+            stage.until(() -> sent.size() > before);
         }
     }
 
@@ -140,8 +149,9 @@ final class RelayStage {
             if (publishingTakes.isPositive()) waitsToPublish();
             sent.add(new Sent(name, stage.data(message), stage.now()));
             var instead = answers.apply(stage.data(message));
-            if (instead != null) return CompletableFuture.completedStage(instead);
-            var outcome = super.publish(message).toCompletableFuture().join();
+            var outcome = instead != null
+                    ? instead
+                    : super.publish(message).toCompletableFuture().join();
             if (answersTake.isZero()) return CompletableFuture.completedStage(outcome);
             var late = new CompletableFuture<PublishOutcome>();
             stage.simulation().after(answersTake, () -> late.complete(outcome));

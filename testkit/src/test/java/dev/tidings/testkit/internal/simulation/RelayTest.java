@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When committed messages leave, and in which order. */
 class RelayTest {
@@ -216,7 +218,28 @@ class RelayTest {
     }
 
     @Test
-    void the_schedule_is_polled_once_a_second() {
+    void the_schedule_is_polled_every_ten_seconds_while_the_shared_query_finds_nothing() {
+        relays.start("one");
+        stage.passes(ofSeconds(100));
+
+        assertThat(stage.called("Schedule.move")).hasSizeBetween(9, 11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 600, 900})
+    void a_row_without_a_signal_leaves_within_a_second(int millis) {
+        var one = relays.start("one", RelaySettings.DEFAULT).instance();
+        stage.passes(ofSeconds(14).plusMillis(millis));
+        one.transacts(tx -> one.join(tx.connection()).publish(NORTH));
+
+        stage.passes(ofMillis(1_010));
+
+        assertThat(relays.sent()).hasSize(1);
+    }
+
+    @Test
+    void the_schedule_is_polled_once_a_second_without_the_shared_query() {
+        stage.silence("DueWork.find");
         relays.start("one");
         stage.passes(ofSeconds(10));
         int before = stage.called("Schedule.move").size();
@@ -274,8 +297,7 @@ class RelayTest {
 
             instance.transacts(tx -> tx.publish(NORTH));
             stage.passes(ofMillis(2));
-
-            assertThat(relays.pending()).isZero();
+            assertThat(relays.sent()).hasSize(instances.indexOf(instance) + 1);
             assertThat(stage.called("OutboxRecords.claim")).hasSize(before + 1);
         }
     }
@@ -324,7 +346,7 @@ class RelayTest {
         stage.passes(ofMinutes(1));
 
         assertThat(waits("OutboxRecords.claim", before - 1)).startsWith(200L, 400L, 800L);
-        assertThat(stage.called("OutboxRecords.claim").size() - before).isBetween(28, 36);
+        assertThat(stage.called("OutboxRecords.claim").size() - before).isBetween(7, 11);
         assertThat(stage.called("Lanes.renew").stream().filter(at -> at.compareTo(ofMinutes(1)) > 0))
                 .hasSizeBetween(28, 33);
     }

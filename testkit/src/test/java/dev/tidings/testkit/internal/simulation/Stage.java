@@ -23,6 +23,7 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.store.EventLog.EventRecord;
+import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.Connection;
@@ -35,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A service in simulated time, without random mishaps. For the thread of the test. */
@@ -68,6 +70,7 @@ final class Stage {
     private final Ports ports = new Ports(this::now);
     private final Service.World world;
     private final Tidings others;
+    private UnaryOperator<Store> adapting = store -> store;
 
     Stage() {
         this(1);
@@ -151,6 +154,11 @@ final class Stage {
     /** Makes these calls fail with this SQL state from now on. */
     void refuse(String port, String state) {
         ports.refuse(port, state);
+    }
+
+    /** Changes the store of each instance that starts from now on. */
+    void adaptStores(UnaryOperator<Store> change) {
+        adapting = change;
     }
 
     /** Ends all these failures. */
@@ -244,6 +252,11 @@ final class Stage {
         public void configure(Tidings.Builder builder, SimulatedProcess started) {
             process = started;
             further.accept(builder.types(DoorOpened.class).relay(RELAY).subscribe(subscription.apply(this)));
+        }
+
+        @Override
+        public Store adapt(Store own) {
+            return adapting.apply(own);
         }
 
         @Override
