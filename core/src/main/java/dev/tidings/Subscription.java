@@ -38,6 +38,18 @@ public interface Subscription {
     <T> Subscription on(Class<T> type, MessageHandler<? super T> handler);
 
     /**
+     * Adds a handler that takes a list of waiting messages. Otherwise as {@link #on}. The subscription is then
+     * {@link #batched}, by default with 50 messages. If it also has handlers for single messages, you must set the number.
+     *
+     * <p>A list ends before a message for another handler, or with other propagated extensions. Retries and redeliveries
+     * come alone. So does each message without a store, and if a {@link MessageInterceptor} or {@link #around} surrounds
+     * the handler; the log then warns at the start. The {@link #timeout} is for the whole list.
+     */
+    default <T> Subscription onBatch(Class<T> type, BatchHandler<T> handler) {
+        return QueueSubscription.from(this).onBatch(type, handler);
+    }
+
+    /**
      * Binds the queue with these keys or patterns for a type, instead of the type's own routing key. For a type whose
      * messages have {@linkplain PublishOptions#routingKey(String) different keys}. Tidings never removes an earlier
      * binding from the broker.

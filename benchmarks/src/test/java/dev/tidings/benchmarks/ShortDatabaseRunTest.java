@@ -62,7 +62,8 @@ class ShortDatabaseRunTest {
         var outcomes = new CommitToEffect().run(new BenchPlan(0.5, 1).warmedAtMost(0));
 
         assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
-            assertThat(contenders(outcome)).containsExactly("Spring stack", "Tidings", "Tidings, batched(50)");
+            assertThat(contenders(outcome))
+                    .containsExactly("Spring stack", "Tidings", "Tidings, batched(50)", "Tidings, lists");
             assertThat(rounds(outcome))
                     .allSatisfy(round -> assertThat(round.messages()).isPositive());
         });

@@ -1,9 +1,11 @@
 package dev.tidings.spring;
 
+import dev.tidings.BatchHandler;
 import dev.tidings.ConfigurationException;
 import dev.tidings.MessageHandler;
 import dev.tidings.RawData;
 import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.spi.MessageTypes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +39,7 @@ final class DeclaredSubscriptions {
             method.requireDeclared(eventClasses);
             claim(queue.queue(), method.type(), method);
             var keys = Stream.of(annotation.routingKeys()).map(placeholders).toArray(String[]::new);
-            put(on(queue, method.type(), method.handler()).routingKeys(method.type(), keys));
+            put(on(queue, method.type(), method).routingKeys(method.type(), keys));
         }
         if (annotation.concurrency() != 0) lowerConcurrency(queue.queue(), annotation.concurrency());
     }
@@ -79,8 +81,8 @@ final class DeclaredSubscriptions {
     }
 
     private Subscription complete(Subscription subscription) {
-        return subscription
-                .around(TransactionalPublisher::bindingAround)
+        return QueueSubscription.from(subscription)
+                .around(TransactionalPublisher::bindingAround, TransactionalPublisher::bindingAroundLists)
                 .concurrency(concurrency.getOrDefault(subscription.queue(), Subscription.DEFAULT_CONCURRENCY));
     }
 
@@ -113,8 +115,11 @@ final class DeclaredSubscriptions {
     }
 
     @SuppressWarnings("unchecked") // the pipeline passes a handler only the type that it is registered for
-    private static <T> Subscription on(Subscription subscription, Class<T> type, MessageHandler<?> handler) {
-        return subscription.on(type, (MessageHandler<T>) handler);
+    private static <T> Subscription on(Subscription subscription, Class<T> type, SubscribeMethod method) {
+        var handler = method.handler();
+        return method.takesList()
+                ? subscription.onBatch(type, (BatchHandler<T>) handler)
+                : subscription.on(type, (MessageHandler<T>) handler);
     }
 
     /** A record, so that several methods of one queue publish one event. */

@@ -1,7 +1,6 @@
 package dev.tidings.spring;
 
 import dev.tidings.Message;
-import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.failure.FailureClassifier;
@@ -26,7 +25,7 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
  * The {@code @Transactional} of a {@link Subscribe} method. Spring ignores its attributes, because the method joins the
  * transaction of its message. So Tidings applies them.
  */
-final class DeclaredTransaction implements MessageHandler<Object>, TransactionSettings.Declared {
+final class DeclaredTransaction implements MethodHandler, TransactionSettings.Declared {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
@@ -70,17 +69,18 @@ final class DeclaredTransaction implements MessageHandler<Object>, TransactionSe
     }
 
     @Override
-    public void on(Message<Object> message, Transaction tx) throws Exception {
-        if (!method.hasOwnTransactional()) method.on(message, tx);
-        else if (attribute.isReadOnly() && PostgresDriver.sessionOf(tx.connection()) != null) readOnly(message, tx);
-        else byRollbackRules(message, tx);
+    public void on(List<Message<Object>> messages, Transaction tx) throws Exception {
+        if (!method.hasOwnTransactional()) method.on(messages, tx);
+        else if (attribute.isReadOnly() && PostgresDriver.sessionOf(tx.connection()) != null) readOnly(messages, tx);
+        else byRollbackRules(messages, tx);
     }
 
     /** The mode ends with the savepoint, so that the inbox and the outbox can be written. */
-    private void readOnly(Message<Object> message, Transaction tx) throws Exception {
+    private void readOnly(List<Message<Object>> messages, Transaction tx) throws Exception {
         try (var statement = tx.connection().createStatement()) {
             statement.execute(ENTER);
-            TransactionalPublisher.<Object>bindingAround(this::byRollbackRules).on(message, writing(tx, statement));
+            TransactionalPublisher.<Object>bindingAroundLists(this::byRollbackRules)
+                    .on(messages, writing(tx, statement));
             var current = SpringTransaction.writing();
             if (current != null) current.writeChanges();
             statement.execute(LEAVE);
@@ -105,15 +105,16 @@ final class DeclaredTransaction implements MessageHandler<Object>, TransactionSe
         return (Transaction) factory.getProxy();
     }
 
-    private void byRollbackRules(Message<Object> message, Transaction tx) throws Exception {
+    private void byRollbackRules(List<Message<Object>> messages, Transaction tx) throws Exception {
         try {
-            method.on(message, tx);
+            method.on(messages, tx);
         } catch (Exception e) {
+            if (messages.size() > 1) throw e; // the method may not have come to the other messages
             if (attribute.rollbackOn(e) || noRollback.stream().allMatch(rule -> rule.getDepth(e) < 0)) throw e;
             if (e instanceof InterruptedException || FailureClassifier.isOwnOutage(e)) throw e;
             log.warn(
                     "handler commits by its noRollbackFor, {}: {}",
-                    message,
+                    messages.getFirst(),
                     e.getClass().getName());
         }
     }

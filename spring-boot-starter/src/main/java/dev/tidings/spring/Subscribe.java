@@ -15,6 +15,9 @@ import java.lang.annotation.Target;
  * records. Several methods may share a queue if their types differ. The method returns nothing. To reply to a command,
  * declare a bean with {@link dev.tidings.Subscription#answer}.
  *
+ * <p>A method that takes a {@code List} of records or messages gets several at a time: see
+ * {@link dev.tidings.Subscription#onBatch}.
+ *
  * <p>The method runs in a transaction, on a virtual thread. Messages that it publishes with the injected
  * {@link dev.tidings.Publisher} leave with the transaction. They inherit the correlation id and have the handled
  * message as their cause.

@@ -2,7 +2,6 @@ package dev.tidings.spring;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
-import dev.tidings.MessageHandler;
 import dev.tidings.RawData;
 import dev.tidings.Transaction;
 import dev.tidings.internal.records.RecordAdvice;
@@ -10,9 +9,9 @@ import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -33,7 +32,7 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
  * A validated {@link Subscribe} method. It looks up its bean only when a message arrives, because the bean may need the
  * publisher, which does not exist yet.
  */
-final class SubscribeMethod implements MessageHandler<Object> {
+final class SubscribeMethod implements MethodHandler {
 
     private static final Set<Integer> LEAVING_THE_TRANSACTION = Set.of(
             TransactionDefinition.PROPAGATION_REQUIRES_NEW,
@@ -41,7 +40,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
             TransactionDefinition.PROPAGATION_NEVER);
 
     private static final String PARAMETERS = "; a parameter must be a record with @EventType or @CommandType,"
-            + " a sealed interface of such records, a Message of one, or the Transaction";
+            + " a sealed interface of such records, a Message of one, a List of either, or the Transaction";
 
     private enum Argument {
         DATA,
@@ -56,6 +55,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
     private final List<Argument> arguments;
     private final Class<?> type;
     private final boolean hasOwnTransactional;
+    private final boolean takesList;
 
     private SubscribeMethod(BeanFactory beans, String beanName, Class<?> beanClass, Method method) {
         this.beans = beans;
@@ -67,8 +67,9 @@ final class SubscribeMethod implements MessageHandler<Object> {
                 || annotations.isPresent("jakarta.transaction.Transactional");
         requireCallable();
         requireInTransaction();
-        this.arguments = Arrays.stream(method.getParameterTypes())
-                .map(SubscribeMethod::argument)
+        this.takesList = List.of(method.getParameterTypes()).contains(List.class);
+        this.arguments = IntStream.range(0, method.getParameterCount())
+                .mapToObj(this::argument)
                 .toList();
         this.type = handledType();
         requirePatternFits();
@@ -83,6 +84,10 @@ final class SubscribeMethod implements MessageHandler<Object> {
         var annotation = AnnotatedElementUtils.findMergedAnnotation(method, Subscribe.class);
         if (annotation == null) throw invalid("has lost its @Subscribe");
         return annotation;
+    }
+
+    boolean takesList() {
+        return takesList;
     }
 
     boolean isOf(String bean) {
@@ -104,12 +109,12 @@ final class SubscribeMethod implements MessageHandler<Object> {
     }
 
     @Override
-    public void on(Message<Object> message, Transaction tx) throws Exception {
+    public void on(List<Message<Object>> messages, Transaction tx) throws Exception {
         var bean = beans.getBean(beanName);
         var invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         invocable.setAccessible(true);
         try {
-            invocable.invoke(bean, argumentsOf(message, tx));
+            invocable.invoke(bean, argumentsOf(messages, tx));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error error) throw error;
             if (e.getCause() instanceof Exception exception) throw exception;
@@ -123,20 +128,34 @@ final class SubscribeMethod implements MessageHandler<Object> {
         return beanClass.getName() + "." + method.getName();
     }
 
-    private Object[] argumentsOf(Message<Object> message, Transaction tx) {
+    private Object[] argumentsOf(List<Message<Object>> messages, Transaction tx) {
         return arguments.stream()
                 .map(argument -> switch (argument) {
-                    case DATA -> message.data();
-                    case MESSAGE -> message;
+                    case DATA ->
+                        takesList
+                                ? messages.stream().map(Message::data).toList()
+                                : messages.getFirst().data();
+                    case MESSAGE -> takesList ? messages : messages.getFirst();
                     case TRANSACTION -> tx;
                 })
                 .toArray();
     }
 
-    private static Argument argument(Class<?> parameter) {
-        if (parameter == Message.class) return Argument.MESSAGE;
-        if (parameter == Transaction.class) return Argument.TRANSACTION;
-        return Argument.DATA;
+    private Argument argument(int index) {
+        if (method.getParameterTypes()[index] == Transaction.class) return Argument.TRANSACTION;
+        return element(index).resolve() == Message.class ? Argument.MESSAGE : Argument.DATA;
+    }
+
+    /** Returns the type of a parameter, or of its elements if it is a list. */
+    private ResolvableType element(int index) {
+        var parameter = ResolvableType.forMethodParameter(method, index, beanClass);
+        return method.getParameterTypes()[index] == List.class ? parameter.getGeneric(0) : parameter;
+    }
+
+    private ResolvableType data(int index) {
+        return arguments.get(index) == Argument.MESSAGE
+                ? element(index).as(Message.class).getGeneric(0)
+                : element(index);
     }
 
     private void requireCallable() {
@@ -152,7 +171,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
     }
 
     /** Returns the handler with its {@code @Transactional}. Spring itself applies that of another transaction manager. */
-    MessageHandler<Object> handler() {
+    MethodHandler handler() {
         var attribute = transactionAttribute();
         var database = beans.getBeanProvider(DatabaseSelection.class).getIfAvailable();
         if (attribute == null || database == null || !beans.containsBean("tidingsTransactions")) return this;
@@ -184,6 +203,8 @@ final class SubscribeMethod implements MessageHandler<Object> {
     }
 
     private void requirePatternFits() {
+        if (type == RawData.class && takesList)
+            throw invalid("takes a List of RawData; it must take one Message<RawData>");
         boolean hasExchange = annotation().exchange().length > 0;
         boolean hasPattern = !annotation().pattern().isEmpty();
         if (type == RawData.class && !(hasExchange && hasPattern))
@@ -213,8 +234,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
 
     private Class<?> messageType(int index) {
         var parameter = ResolvableType.forMethodParameter(method, index, beanClass);
-        var declared = arguments.get(index) == Argument.MESSAGE ? parameter.getGeneric(0) : parameter;
-        var resolved = declared.resolve();
+        var resolved = data(index).resolve();
         if (resolved == RawData.class) return resolved;
         if (!annotation().pattern().isEmpty() && (resolved == null || !resolved.isRecord()))
             throw invalid("cannot take " + parameter + "; with a pattern, it must take a Message<RawData>");
@@ -226,7 +246,7 @@ final class SubscribeMethod implements MessageHandler<Object> {
     void requireDeclared(MessageTypes eventClasses) {
         int index = Math.max(arguments.indexOf(Argument.DATA), arguments.indexOf(Argument.MESSAGE));
         var parameter = ResolvableType.forMethodParameter(method, index, beanClass);
-        var data = arguments.get(index) == Argument.MESSAGE ? parameter.getGeneric(0) : parameter;
+        var data = data(index);
         if (eventClasses.all().stream().anyMatch(each -> each.javaClass() == type)
                 && data.hasGenerics()
                 && !data.hasUnresolvableGenerics())

@@ -1,5 +1,6 @@
 package dev.tidings.spring;
 
+import dev.tidings.BatchHandler;
 import dev.tidings.Correlation;
 import dev.tidings.EventClass;
 import dev.tidings.Message;
@@ -36,8 +37,7 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     /** @param within null if the handler has no transaction of Spring */
     private record Handling(
             Transaction tx,
-            Correlation correlation,
-            Object data,
+            List<? extends Message<?>> messages,
             @Nullable SpringTransaction within) {}
 
     /**
@@ -57,13 +57,17 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
 
     /** Binds a handler's transaction to the thread while it runs. Works without a database too. */
     static <T> MessageHandler<T> bindingAround(MessageHandler<T> handler) {
-        return (message, tx) -> {
+        BatchHandler<T> bound = bindingAroundLists((messages, tx) -> handler.on(messages.getFirst(), tx));
+        return (message, tx) -> bound.on(List.of(message), tx);
+    }
+
+    static <T> BatchHandler<T> bindingAroundLists(BatchHandler<T> handler) {
+        return (messages, tx) -> {
             TransactionSynchronizationManager.unbindResourceIfPossible(Handling.class); // an inner wrapper wins
             TransactionSynchronizationManager.bindResource(
-                    Handling.class,
-                    new Handling(tx, message.correlation(), message.data(), SpringTransaction.ofThread()));
+                    Handling.class, new Handling(tx, messages, SpringTransaction.ofThread()));
             try {
-                handler.on(message, tx);
+                handler.on(messages, tx);
             } finally {
                 TransactionSynchronizationManager.unbindResourceIfPossible(Handling.class);
             }
@@ -79,7 +83,7 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     @SuppressWarnings("ReferenceEquality") // an equal object may be a new event
     static boolean isHandling(Object event) {
         return TransactionSynchronizationManager.getResource(Handling.class) instanceof Handling handling
-                && handling.data() == event;
+                && handling.messages().stream().anyMatch(each -> each.data() == event);
     }
 
     private void refuseIfRaised(List<? extends Record> events) {
@@ -90,7 +94,9 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     @Override
     public @Nullable Correlation correlation() {
         if (TransactionSynchronizationManager.getResource(Handling.class) instanceof Handling handling)
-            return handling.correlation();
+            return handling.messages().size() == 1
+                    ? handling.messages().getFirst().correlation()
+                    : null;
         var current = SpringTransaction.ofThread();
         var cause = current != null ? current.get().correlation() : null;
         return cause != null ? cause : correlationOfRequest.get();

@@ -64,7 +64,8 @@ public final class ServiceContender implements Contender {
             for (long early = due - System.nanoTime(); early > 0; early = due - System.nanoTime())
                 LockSupport.parkNanos(early);
             awaitEffects(number + 1 - UNDER_WAY);
-            deposits.make(Books.account(number), due, turn.isBatched());
+            if (turn.hasLists()) deposits.makeForList(Books.account(number), due);
+            else deposits.make(Books.account(number), due, turn.isBatched());
             commits.allDone(1);
         }
     }

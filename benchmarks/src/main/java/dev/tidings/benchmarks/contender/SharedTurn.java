@@ -61,6 +61,15 @@ public final class SharedTurn implements AutoCloseable {
         LONGS.setVolatile(memory, EFFECTS, 0L);
     }
 
+    /** Sends the events of the turn that has just begun to a handler that takes a list. */
+    public void useLists() {
+        LONGS.setVolatile(memory, BATCHED, 2L);
+    }
+
+    boolean hasLists() {
+        return read(BATCHED) == 2;
+    }
+
     boolean isBatched() {
         return read(BATCHED) == 1;
     }

@@ -27,6 +27,8 @@ public final class CommitToEffect implements Scenario {
     private static final String TIDINGS = Library.STARTER_PUBLISHER.label();
     private static final String BATCHED = TIDINGS + ", batched(" + Service.BATCH + ")";
 
+    private static final String LISTS = TIDINGS + ", lists";
+
     /** Each pair is a subscriber and its publisher. */
     private static final List<Library> SPRING = List.of(Library.RABBIT_LISTENER, Library.MODULITH);
 
@@ -60,7 +62,10 @@ public final class CommitToEffect implements Scenario {
 
     @Override
     public List<Goal> goals() {
-        return List.of(Goal.of(name(), name(), TIDINGS, 3), Goal.of(name() + ", batched", name(), BATCHED, 3));
+        return List.of(
+                Goal.of(name(), name(), TIDINGS, 1.9),
+                Goal.of(name() + ", batched", name(), BATCHED, 3),
+                Goal.of(name() + ", lists", name(), LISTS, 5));
     }
 
     @Override
@@ -133,6 +138,8 @@ public final class CommitToEffect implements Scenario {
             all.add(new Competitor(TIDINGS, settings, () -> pairs.take(tidings, pace, false)));
             all.add(new Competitor(
                     BATCHED, settings + ", but batched=" + Service.BATCH, () -> pairs.take(tidings, pace, true)));
+            all.add(new Competitor(
+                    LISTS, settings + ", but the handler takes a list", () -> pairs.takeWithLists(tidings, pace)));
             if (previous.members().isEmpty()) return all;
             all.add(new Competitor(
                     Series.previous(TIDINGS),

@@ -31,9 +31,19 @@ final class PairTurns {
 
     /** A turn lasts from its first transaction to its last effect, so that no work is left out. */
     Measurement take(Crew pair, Pace pace, boolean batched) throws SQLException {
+        shared.begin(batched, CommitToEffect.untimed(pace));
+        return take(pair, pace);
+    }
+
+    Measurement takeWithLists(Crew pair, Pace pace) throws SQLException {
+        shared.begin(true, CommitToEffect.untimed(pace));
+        shared.useLists();
+        return take(pair, pace);
+    }
+
+    private Measurement take(Crew pair, Pace pace) throws SQLException {
         var services = hop(pair);
         tidy(pair.members().getFirst());
-        shared.begin(batched, CommitToEffect.untimed(pace));
         services.consumer().consume();
         services.consumer().soFar(); // its answer shows that the subscriber counts
         var published = services.publisher().publish(pace);

@@ -23,6 +23,10 @@ public final class Books implements TransactionExecutionListener {
     private static final String SEND = "update " + SENT + " set deposits = deposits + 1 where account = ?";
     private static final String RECEIVE = "update " + RECEIVED + " set deposits = deposits + 1 where account = ?";
 
+    /** No list has an account twice, because there are more accounts than events under way. */
+    private static final String RECEIVE_ALL =
+            "update " + RECEIVED + " set deposits = deposits + 1 where account = any(?)";
+
     /** Due times in the thread's transaction. A synchronization for each message would end a batch of Tidings. */
     private static final ThreadLocal<List<Long>> UNCOMMITTED = ThreadLocal.withInitial(ArrayList::new);
 
@@ -55,6 +59,12 @@ public final class Books implements TransactionExecutionListener {
     void receive(UUID account, long dueAt) {
         jdbc.update(RECEIVE, account);
         UNCOMMITTED.get().add(dueAt);
+    }
+
+    void receiveAll(List<WithTidings.Listed> deposits) {
+        jdbc.update(RECEIVE_ALL, (Object)
+                deposits.stream().map(WithTidings.Listed::account).toArray(UUID[]::new));
+        for (var each : deposits) UNCOMMITTED.get().add(each.dueAt());
     }
 
     @Override

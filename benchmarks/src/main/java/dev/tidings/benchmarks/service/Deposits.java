@@ -13,4 +13,9 @@ public interface Deposits {
      *     next poll; for Modulith on Kafka, whether its sender waits for the confirm
      */
     void make(UUID account, long dueAt, boolean batched);
+
+    /** Does the same for the subscription whose handler takes a list. */
+    default void makeForList(UUID account, long dueAt) {
+        throw new UnsupportedOperationException("this service has no handler that takes a list");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.service;
 
+import dev.tidings.Subscription;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.modulith.events.Externalized;
+import org.springframework.util.ClassUtils;
 
 /**
  * The Spring Boot applications and their settings. To try another setting, put {@code bench.} and the application's
@@ -36,6 +38,9 @@ public enum Service {
 
     /** The size of the batches of the second subscription of {@link #SUBSCRIBER}. */
     public static final int BATCH = 50;
+
+    /** The property that adds a handler that takes a list. */
+    static final String HAS_LISTS = "deposits.lists";
 
     private static final String BOOT_AMQP = "org.springframework.boot.amqp.";
     private static final String BOOT_KAFKA = "org.springframework.boot.kafka.";
@@ -67,6 +72,8 @@ public enum Service {
             properties.remove("tidings.broker.uri");
             properties.put("tidings.broker.type", "postgres");
         }
+        properties.put(
+                HAS_LISTS, this == SUBSCRIBER && ClassUtils.hasAtLeastOneMethodWithName(Subscription.class, "onBatch"));
         properties.putAll(settings());
         var environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(libraries());

@@ -4,8 +4,10 @@ import dev.tidings.EventType;
 import dev.tidings.Publisher;
 import dev.tidings.Subject;
 import dev.tidings.spring.Subscribe;
+import java.util.List;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Import;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -25,6 +27,9 @@ final class WithTidings {
     /** A second type lets the same two processes serve the subscription with batches. */
     @EventType("deposit.bulk")
     public record Bulk(@Subject UUID account, long dueAt, String filler) {}
+
+    @EventType("deposit.list")
+    public record Listed(@Subject UUID account, long dueAt, String filler) {}
 
     /** One application with both ends. */
     @Import({Publishing.class, Subscribing.class})
@@ -47,8 +52,16 @@ final class WithTidings {
             books.send(account);
             publisher.publish(batched ? new Bulk(account, dueAt, FILLER) : new Made(account, dueAt, FILLER));
         }
+
+        @Override
+        @Transactional
+        public void makeForList(UUID account, long dueAt) {
+            books.send(account);
+            publisher.publish(new Listed(account, dueAt, FILLER));
+        }
     }
 
+    @Import(TakingLists.class)
     @EnableAutoConfiguration
     static class Subscribing {
 
@@ -66,6 +79,21 @@ final class WithTidings {
         @Subscribe(queue = BATCHED_QUEUE)
         void on(Bulk deposit) {
             books.receive(deposit.account(), deposit.dueAt());
+        }
+    }
+
+    /** Earlier releases have no such handlers. */
+    @ConditionalOnProperty(Service.HAS_LISTS)
+    static class TakingLists {
+        private final Books books;
+
+        TakingLists(Books books) {
+            this.books = books;
+        }
+
+        @Subscribe(queue = "books.deposit.list.queue")
+        void on(List<Listed> deposits) {
+            books.receiveAll(deposits);
         }
     }
 }

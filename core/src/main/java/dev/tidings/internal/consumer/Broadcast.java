@@ -69,7 +69,11 @@ final class Broadcast implements FailureSink {
     static void requireFit(QueueSubscription subscription) {
         if (subscription.isOrdered())
             throw unfit(subscription, "ordered", "an order needs the store. Use concurrency(1) instead");
-        if (subscription.batch() > 1) throw unfit(subscription, "batched", "a batch needs the inbox. Remove one");
+        if (subscription.batch() > 1)
+            throw unfit(
+                    subscription,
+                    subscription.takesLists() ? "a handler that takes a list" : "batched",
+                    "a batch needs the inbox. Remove one");
         if (!subscription.answers().isEmpty())
             throw unfit(subscription, "answer", "every instance would reply. Give the command a queue of its own");
         if (hasDelay(subscription.retryPolicy()))

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param perSecond 0 for no limit
  * @param ageBudget null for none
  * @param timeout null for none
+ * @param batch 0 for the default
  * @param retry null for the default
  * @param joint null unless this is a queue of Tidings that has batches without the inbox
  */
@@ -33,7 +34,7 @@ record ConsumerSettings(
         @Nullable JointHandler joint) {
 
     static final ConsumerSettings DEFAULT = new ConsumerSettings(
-            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 1, null, Ordering.NONE, null, BareRules.NONE, null);
+            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, Ordering.NONE, null, BareRules.NONE, null);
 
     ConsumerSettings concurrency(int concurrency) {
         return new ConsumerSettings(

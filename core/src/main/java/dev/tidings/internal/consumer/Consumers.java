@@ -102,6 +102,8 @@ public final class Consumers {
             parts.format().requireReadable(subscription.types());
             subscription.reach().bindings().requireReachable(subscription);
             if (subscription.isBroadcast()) Broadcast.requireFit(subscription);
+            subscription.requireBatchesAreWanted();
+            if (subscription.takesLists()) warnOfShortLists(subscription, parts);
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
@@ -123,6 +125,17 @@ public final class Consumers {
                 memory == null ? null : memory.keeper(),
                 watchOf(consumers, parts),
                 factory.returnReaders());
+    }
+
+    private static void warnOfShortLists(QueueSubscription subscription, Parts parts) {
+        boolean isWrapped = subscription.handlings().values().stream()
+                .anyMatch(each -> each.takesLists() && each.listHandler() == null);
+        if (parts.inbox() == null)
+            log.warn("each list has one message, queue={}: there is no store", subscription.queue());
+        else if (isWrapped || !parts.unitOfWork().interception().allowsLists())
+            log.warn(
+                    "each list has one message, queue={}: an interceptor, a wrapper or a propagated context needs each message alone",
+                    subscription.queue());
     }
 
     /** The queue for a saga's events is exempt: the tables decide there, and the broker holds its timeouts back. */

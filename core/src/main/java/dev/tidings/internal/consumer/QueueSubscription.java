@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Backoff;
+import dev.tidings.BatchHandler;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Command;
 import dev.tidings.CommandHandler;
@@ -70,24 +71,41 @@ public final class QueueSubscription implements Subscription {
                     + " visible ASCII characters that do not begin with amq.");
         if (settings.concurrency() < 1 || settings.concurrency() > HIGHEST_CONCURRENCY)
             throw invalid("concurrency must be 1 to " + HIGHEST_CONCURRENCY + ", not " + settings.concurrency() + ".");
-        if (settings.batch() < 1 || settings.batch() > LARGEST_BATCH)
-            throw invalid("a batch must be 1 to " + LARGEST_BATCH + " messages, not " + settings.batch() + ".");
         requireCompatible();
     }
 
     private void requireCompatible() {
-        if (settings.batch() > 1 && !settings.once() && settings.joint() == null)
-            throw invalid("batched and atLeastOnce exclude each other, because a batch that is tried again needs the"
+        var batched = settings.batch() == 0 ? "a handler that takes a list" : "batched";
+        if (batch() > 1 && !settings.once() && settings.joint() == null)
+            throw invalid(batched + " and atLeastOnce exclude each other, because a batch that is tried again needs the"
                     + " inbox. Remove one.");
         if (isOrdered() && !settings.once())
             throw invalid("ordered and atLeastOnce exclude each other, because a duplicate would be handled out of"
                     + " order. Remove one.");
-        if (hasIntents() && settings.batch() > 1)
-            throw invalid("answerWithIntent and batched exclude each other, because a batch commits only once. Remove"
-                    + " one.");
-        if (settings.breaker() != null && settings.batch() > 1)
-            throw invalid("circuitBreaker and batched exclude each other, because a batch is for handlers that call no"
+        if (hasIntents() && batch() > 1)
+            throw invalid("answerWithIntent and " + batched
+                    + " exclude each other, because a batch commits only once. Remove" + " one.");
+        if (settings.breaker() != null && batch() > 1)
+            throw invalid("circuitBreaker and " + batched
+                    + " exclude each other, because a batch is for handlers that call no"
                     + " other service. Remove one.");
+    }
+
+    boolean takesLists() {
+        return handlers.values().stream().anyMatch(Handling::takesLists);
+    }
+
+    private boolean takesOnlyLists() {
+        return takesLists()
+                && patterns().isEmpty()
+                && handlers.values().stream().allMatch(Handling::takesLists);
+    }
+
+    /** A batch may run a handler twice, so the application must ask for it. */
+    void requireBatchesAreWanted() {
+        if (settings.batch() == 0 && takesLists() && !takesOnlyLists())
+            throw invalid("one handler takes a list, and another takes single messages. Give them a queue each. If all"
+                    + " change only the database, you can set batched for the whole queue instead.");
     }
 
     private boolean hasIntents() {
@@ -126,6 +144,11 @@ public final class QueueSubscription implements Subscription {
             Class<C> command, MessageHandler<? super C> intent, CommandHandler<? super C, ? extends R> handler) {
         requireNonNull(intent, "intent");
         return with(command, Handling.answeringBy(command, intent, requireNonNull(handler, "handler")));
+    }
+
+    @Override
+    public <T> QueueSubscription onBatch(Class<T> type, BatchHandler<T> handler) {
+        return with(type, Handling.ofLists(requireNonNull(handler, "handler")));
     }
 
     @Override
@@ -217,6 +240,8 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public QueueSubscription batched(int messages) {
+        if (messages < 1 || messages > LARGEST_BATCH)
+            throw invalid("a batch must be 1 to " + LARGEST_BATCH + " messages, not " + messages + ".");
         return with(settings.batch(messages));
     }
 
@@ -290,8 +315,14 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public QueueSubscription around(UnaryOperator<MessageHandler<?>> wrapping) {
+        return around(wrapping, null);
+    }
+
+    /** @param ofLists does the same for a list; null if lists must have one message */
+    public QueueSubscription around(
+            UnaryOperator<MessageHandler<?>> wrapping, @Nullable UnaryOperator<BatchHandler<?>> ofLists) {
         var wrapped = new LinkedHashMap<Class<?>, Handling>();
-        handlers.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping)));
+        handlers.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping, ofLists)));
         return new QueueSubscription(queue, wrapped, patterns.around(wrapping), settings, reach);
     }
 
@@ -330,8 +361,12 @@ public final class QueueSubscription implements Subscription {
                 queue,
                 both.handlers,
                 patterns.and(queue, second.patterns),
-                settings.and(second.settings, queue),
+                settingsForMerge().and(second.settingsForMerge(), queue),
                 reach.and(second.reach, queue));
+    }
+
+    private ConsumerSettings settingsForMerge() {
+        return takesOnlyLists() ? settings.batch(batch()) : settings;
     }
 
     @Override
@@ -385,7 +420,8 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public int batch() {
-        return settings.batch();
+        if (settings.batch() > 0) return settings.batch();
+        return takesLists() ? LARGEST_BATCH : 1;
     }
 
     @Override

@@ -109,6 +109,11 @@ public final class Interception {
         return surroundsHandlers;
     }
 
+    /** An interceptor may refuse a message, or choose a tenant by its data. So it must surround each message alone. */
+    public boolean allowsLists() {
+        return sharing == Sharing.ALL;
+    }
+
     public Sharing sharing() {
         return sharing;
     }

@@ -162,6 +162,12 @@ public final class UnitOfWork implements UsedKeys.Holder {
             });
         }
 
+        /** Runs a part that has several causes, so that each of its messages starts a chain. */
+        public <R extends @Nullable Object> R partWithoutCause(Work<R> work) throws Exception {
+            owner.correlate(null);
+            return part(null, work);
+        }
+
         private <R extends @Nullable Object> R run(@Nullable Correlation correlation, Work<R> work) throws Exception {
             int before = messages.size();
             if (correlation != null) owner.correlate(correlation);

@@ -1,5 +1,8 @@
 package dev.tidings.internal.consumer.pipeline;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.BatchHandler;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.MessageInterceptor.Preparation;
@@ -31,7 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles several messages in one transaction. If a handler fails, the batch splits at its message. Messages that are
+ * Handles several messages in one transaction. If a handler fails, the batch splits at its message. The failure
+ * of a list names no message, so the batch splits in the middle. Messages that are
  * unreadable, redelivered, duplicates or failed are left to be handled alone. Thread-safe.
  */
 public final class BatchRunner {
@@ -39,6 +43,7 @@ public final class BatchRunner {
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
     private static final int NONE = -1;
+    private static final int IN_LIST = -2;
 
     private final String queue;
     private final IdempotentReceiver receiver;
@@ -91,19 +96,24 @@ public final class BatchRunner {
 
     /** Leaves out messages whose context cannot be read. They fail alone. */
     private Collection<List<InboundMessage>> byContext(List<InboundMessage> messages) {
-        var propagation = calls.interception().propagation();
         var groups = new LinkedHashMap<Map<String, String>, List<InboundMessage>>();
         for (var inbound : messages) {
             var message = inbound.content().message();
             if (message == null) continue;
             try {
-                var context = propagation.contextOf(received(message, inbound).extensions());
-                groups.computeIfAbsent(context, any -> new ArrayList<>()).add(inbound);
+                groups.computeIfAbsent(contextOf(message, inbound), any -> new ArrayList<>())
+                        .add(inbound);
             } catch (InvalidMessageException e) {
                 log.debug("left out of a batch, {}: {}", message, LogText.of(e));
             }
         }
         return groups.values();
+    }
+
+    private Map<String, String> contextOf(Message<?> message, InboundMessage inbound) {
+        return calls.interception()
+                .propagation()
+                .contextOf(received(message, inbound).extensions());
     }
 
     private Message<?> received(Message<?> message, InboundMessage inbound) {
@@ -112,34 +122,49 @@ public final class BatchRunner {
                 .received(message, inbound.incoming().properties());
     }
 
-    /** Each handler runs at most twice here: the messages before a failed one get one more transaction. */
     @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not leave the others unsettled
     private List<InboundMessage> runTogether(List<InboundMessage> messages, BooleanSupplier mayBegin) {
         if (messages.size() < 2 || Thread.currentThread().isInterrupted()) return List.of();
         var done = new ArrayList<InboundMessage>();
         try {
-            var rest = inOrderOfLocks(receiver.unseen(plain(messages), Item::message));
-            while (rest.size() > 1 && mayBegin.getAsBoolean()) {
-                int failed = new Run(rest).commitTo(done);
-                if (failed == NONE && joint == null) { // the transaction may have left messages out
-                    rest = rest.stream()
-                            .filter(item -> !done.contains(item.inbound()) && isHere(item.inbound()))
-                            .toList();
-                    continue;
-                }
-                if (failed == NONE || !mayBegin.getAsBoolean()) break;
-                var before = plain(inbound(rest.subList(0, failed)));
-                if (before.size() > 1 && new Run(before).commitTo(done) != NONE) break;
-                rest = rest.subList(failed + 1, rest.size()).stream()
-                        .filter(item -> isHere(item.inbound()))
-                        .toList();
-            }
+            commitAll(inOrderOfLocks(receiver.unseen(plain(messages), Item::message)), 2, done, mayBegin);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Throwable e) {
             log.info("batch failed, queue={} messages={}; retry one by one: {}", queue, messages.size(), LogText.of(e));
         }
         return done;
+    }
+
+    /**
+     * The messages before a failed one get only one more transaction.
+     *
+     * @param fewest the smallest number of messages for a transaction
+     */
+    private void commitAll(List<Item> items, int fewest, List<InboundMessage> done, BooleanSupplier mayBegin)
+            throws Exception {
+        var rest = items;
+        while (rest.size() >= fewest && mayBegin.getAsBoolean()) {
+            int failed = new Run(rest).commitTo(done);
+            if (failed == NONE && joint == null) { // the transaction may have left messages out
+                rest = rest.stream()
+                        .filter(item -> !done.contains(item.inbound()) && isHere(item.inbound()))
+                        .toList();
+                continue;
+            }
+            if (failed == NONE || !mayBegin.getAsBoolean()) return;
+            if (failed == IN_LIST) {
+                int middle = rest.size() / 2;
+                commitAll(plain(inbound(rest.subList(0, middle))), 1, done, mayBegin);
+                commitAll(plain(inbound(rest.subList(middle, rest.size()))), 1, done, mayBegin);
+                return;
+            }
+            var before = plain(inbound(rest.subList(0, failed)));
+            if (before.size() >= fewest && new Run(before).commitTo(done) != NONE) return;
+            rest = rest.subList(failed + 1, rest.size()).stream()
+                    .filter(item -> isHere(item.inbound()))
+                    .toList();
+        }
     }
 
     private List<Item> inOrderOfLocks(List<Item> items) {
@@ -188,7 +213,7 @@ public final class BatchRunner {
             this.items = items;
         }
 
-        /** Returns the index of the message whose handler has failed, or {@link #NONE} after the commit. */
+        /** Returns the index of the message whose handler has failed, {@link #IN_LIST}, or {@link #NONE} after the commit. */
         int commitTo(List<InboundMessage> done) throws Exception {
             long began = report.begin();
             List<Item> handled;
@@ -198,10 +223,17 @@ public final class BatchRunner {
                 throw e;
             } catch (Exception e) {
                 if (failed == NONE || e instanceof NotBegunException || isOutage.test(e)) throw e;
-                log.info(
-                        "handler failed in a batch, {}; retry alone: {}",
-                        items.get(failed).message(),
-                        LogText.of(e));
+                if (failed == IN_LIST)
+                    log.info(
+                            "list failed, queue={} messages={}; retry in halves: {}",
+                            queue,
+                            items.size(),
+                            LogText.of(e));
+                else
+                    log.info(
+                            "handler failed in a batch, {}; retry alone: {}",
+                            items.get(failed).message(),
+                            LogText.of(e));
                 return failed;
             }
             done.addAll(inbound(handled));
@@ -223,21 +255,53 @@ public final class BatchRunner {
                     ? null
                     : joint.prepare(messages(items), batch.connection(), line -> logLines.add(LogContext.kept(line)));
             var handled = new ArrayList<Item>();
-            for (int i = 0; i < items.size(); i++) {
+            for (int i = 0, next; i < items.size(); i = next) {
+                next = endOfList(i);
+                var list = items.subList(i, next);
                 var item = items.get(i);
                 var own = prepared == null ? null : prepared.get(i);
                 if (prepared != null && own == null) continue;
                 if (!settingsOf(item).equals(settingsOf(items.getFirst()))) continue;
                 if (joint == null && !handled.isEmpty() && !batch.prepareNext()) break;
                 call.continueWith(item.message());
-                failed = i;
-                new UsedKeys().during(() -> own == null ? handle(item, null, batch) : inOwnSpan(item, own, batch));
+                failed = list.size() > 1 ? IN_LIST : i;
+                if (list.size() > 1) new UsedKeys().during(() -> handleList(list, batch));
+                else new UsedKeys().during(() -> own == null ? handle(item, null, batch) : inOwnSpan(item, own, batch));
                 failed = NONE;
-                handled.add(item);
+                handled.addAll(list);
             }
             if (!receiver.rememberAll(batch.connection(), messages(handled))) throw new HandledMeanwhileException();
             return handled;
         }
+
+        /** Returns the index after the messages that go to their handler together with this one. */
+        private int endOfList(int first) {
+            var item = items.get(first);
+            int end = first + 1;
+            if (handlers.ofList(item.message()) == null || !calls.interception().allowsLists()) return end;
+            while (end < items.size() && areAlike(item, items.get(end))) end++;
+            return end;
+        }
+    }
+
+    private boolean areAlike(Item one, Item other) {
+        return handlers.of(one.message()).equals(handlers.of(other.message()))
+                && contextOf(one.message(), one.inbound()).equals(contextOf(other.message(), other.inbound()));
+    }
+
+    @SuppressWarnings("unchecked") // each handler is registered under the class of its record
+    private List<Item> handleList(List<Item> list, UnitOfWork.Batch batch) throws Exception {
+        var messages = list.stream()
+                .map(item -> (Message<Object>)
+                        received(item.inbound().forHandler(item.content(), batch::connection), item.inbound()))
+                .toList();
+        var handler = (BatchHandler<Object>) requireNonNull(handlers.ofList(messages.getFirst()));
+        Interception.Work<List<Item>> work = preparation -> batch.partWithoutCause(tx -> {
+            preparation.in(tx);
+            handler.on(messages, tx);
+            return list;
+        });
+        return LogContext.inSpan(tracing, () -> calls.interception().around(messages.getFirst(), work));
     }
 
     /** The application has not asked for this batch, so each message stays in its own trace. */

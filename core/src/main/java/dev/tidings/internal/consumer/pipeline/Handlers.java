@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer.pipeline;
 
+import dev.tidings.BatchHandler;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.RawData;
@@ -18,8 +19,13 @@ public final class Handlers {
 
     private final Map<String, Handling.Bound> byType;
     private final Map<RoutePattern, Handling.Bound> byPattern;
+    private final Map<String, BatchHandler<?>> ofLists;
 
-    private Handlers(Map<String, Handling.Bound> byType, Map<RoutePattern, Handling.Bound> byPattern) {
+    private Handlers(
+            Map<String, Handling.Bound> byType,
+            Map<RoutePattern, Handling.Bound> byPattern,
+            Map<String, BatchHandler<?>> ofLists) {
+        this.ofLists = Map.copyOf(ofLists);
         this.byType = Map.copyOf(byType);
         this.byPattern = byPattern;
     }
@@ -37,22 +43,32 @@ public final class Handlers {
             @Nullable Answers answers,
             MessageFormat format) {
         var handlers = new HashMap<String, Handling.Bound>();
+        var ofLists = new HashMap<String, BatchHandler<?>>();
         handlings.forEach((type, handling) -> {
             var bound = handling.with(answers, format);
-            for (var known : types.resolve(List.of(type)).all())
+            var ofList = handling.listHandler();
+            for (var known : types.resolve(List.of(type)).all()) {
+                if (ofList != null) ofLists.put(known.name(), ofList);
                 if (handlers.put(known.name(), bound) != null)
                     throw new ConfigurationException("Subscription " + queue + " has two handlers for "
                             + known.javaClass().getName()
                             + ": one for the record and one for its sealed interface. Remove one.");
+            }
         });
-        return new Handlers(handlers, Map.of());
+        return new Handlers(handlers, Map.of(), ofLists);
     }
 
     /** Returns these handlers together with those for patterns. */
     public Handlers and(PatternHandlings patterns, MessageFormat format) {
         var bound = new LinkedHashMap<>(byPattern);
         patterns.byPattern().forEach((pattern, handling) -> bound.put(pattern, handling.with(null, format)));
-        return new Handlers(byType, bound);
+        return new Handlers(byType, bound, ofLists);
+    }
+
+    /** Returns null if the handler gets one message at a time. */
+    @Nullable
+    BatchHandler<?> ofList(Message<?> message) {
+        return ofLists.get(message.type());
     }
 
     Handling.Bound of(Message<?> message) {

@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.pipeline;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.BatchHandler;
 import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
@@ -10,6 +11,7 @@ import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,10 @@ public final class Handling {
     private final @Nullable Class<?> replies;
     private final boolean intends;
     private final AllowedReplies allowed;
+    private final @Nullable Lists lists;
+
+    /** @param handler null if a wrapper must see each message */
+    private record Lists(@Nullable BatchHandler<?> handler) {}
 
     private interface Binding {
         Bound to(@Nullable Answers answers, MessageFormat format, AllowedReplies allowed);
@@ -62,7 +68,7 @@ public final class Handling {
     /** @param replies null if nothing is answered */
     private Handling(
             Binding binding, UnaryOperator<MessageHandler<?>> around, @Nullable Class<?> replies, boolean intends) {
-        this(binding, around, replies, intends, AllowedReplies.TEMPORARY);
+        this(binding, around, replies, intends, AllowedReplies.TEMPORARY, null);
     }
 
     private Handling(
@@ -70,7 +76,9 @@ public final class Handling {
             UnaryOperator<MessageHandler<?>> around,
             @Nullable Class<?> replies,
             boolean intends,
-            AllowedReplies allowed) {
+            AllowedReplies allowed,
+            @Nullable Lists lists) {
+        this.lists = lists;
         this.allowed = allowed;
         this.binding = binding;
         this.around = around;
@@ -80,9 +88,22 @@ public final class Handling {
 
     public static Handling by(MessageHandler<?> handler) {
         var context = handler instanceof KeptContext kept ? kept : null;
-        var settings = handler instanceof TransactionSettings.Declared declared
+        return by(handler, context, settingsOf(handler));
+    }
+
+    public static <T> Handling ofLists(BatchHandler<T> handler) {
+        MessageHandler<T> alone = (message, tx) -> handler.on(List.of(message), tx);
+        var single = by(alone, null, settingsOf(handler));
+        return new Handling(single.binding, single.around, null, false, single.allowed, new Lists(handler));
+    }
+
+    private static TransactionSettings settingsOf(Object handler) {
+        return handler instanceof TransactionSettings.Declared declared
                 ? declared.transactionSettings()
                 : TransactionSettings.DEFAULT;
+    }
+
+    private static Handling by(MessageHandler<?> handler, @Nullable KeptContext context, TransactionSettings settings) {
         return new Handling(
                 (answers, format, allowed) ->
                         new Bound(null, (permit, incoming) -> permit.around(handler), context, settings, false),
@@ -123,11 +144,29 @@ public final class Handling {
     }
 
     public Handling around(UnaryOperator<MessageHandler<?>> wrapping) {
-        return new Handling(binding, handler -> wrapping.apply(around.apply(handler)), replies, intends, allowed);
+        return around(wrapping, null);
+    }
+
+    /** @param ofLists does the same for a list; null if lists must have one message */
+    public Handling around(
+            UnaryOperator<MessageHandler<?>> wrapping, @Nullable UnaryOperator<BatchHandler<?>> ofLists) {
+        var inner = listHandler();
+        var wrapped = lists == null ? null : new Lists(inner == null || ofLists == null ? null : ofLists.apply(inner));
+        return new Handling(
+                binding, handler -> wrapping.apply(around.apply(handler)), replies, intends, allowed, wrapped);
+    }
+
+    public boolean takesLists() {
+        return lists != null;
+    }
+
+    /** Returns null if the handler gets one message at a time. */
+    public @Nullable BatchHandler<?> listHandler() {
+        return lists == null ? null : lists.handler();
     }
 
     public Handling replyingTo(AllowedReplies allowed) {
-        return new Handling(binding, around, replies, intends, allowed);
+        return new Handling(binding, around, replies, intends, allowed, lists);
     }
 
     /** Returns the type of the replies, or null if there are none. */

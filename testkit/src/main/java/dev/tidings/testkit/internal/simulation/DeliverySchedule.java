@@ -16,6 +16,7 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.sql.SQLException;
@@ -60,6 +61,7 @@ final class DeliverySchedule {
     private final long seed;
     private final Wiring wiring;
     private final SchedulePlan plan;
+    private final BatchPlan batches;
     private final Simulation simulation;
     private final Chances chances;
     private final InMemoryBroker broker = InMemoryBroker.create();
@@ -90,7 +92,9 @@ final class DeliverySchedule {
         this.failovers = failovers;
         this.seed = seed;
         this.wiring = wiring;
-        this.plan = SchedulePlan.drawn(new SplittableRandom(~seed));
+        var lots = new SplittableRandom(~seed);
+        this.plan = SchedulePlan.drawn(lots);
+        this.batches = BatchPlan.drawn(lots);
         this.simulation = new Simulation(seed);
         this.published = new int[plan.publishing()];
         this.publishing = new boolean[plan.publishing()];
@@ -277,7 +281,12 @@ final class DeliverySchedule {
             @Override
             public void configure(Tidings.Builder builder, SimulatedProcess process) {
                 running = process;
-                builder.types(Happened.class).relay(RELAY);
+                builder.types(Happened.class).relay(RELAY.batch(batches.rows()));
+            }
+
+            @Override
+            public Store adapt(Store store) {
+                return batches.storeOf(which, store);
             }
 
             @Override
@@ -290,6 +299,7 @@ final class DeliverySchedule {
     private void publish(Tidings tidings, int which, SimulatedProcess process) {
         while (published[which] < failovers.work(plan.events())) {
             failovers.rest(process);
+            batches.rest(process);
             int number = published[which]++;
             var event = new Happened(subject(which, number % plan.subjects()), number);
             publishing[which] = true;
@@ -313,10 +323,13 @@ final class DeliverySchedule {
     private void consume(Tidings.Builder builder, SimulatedProcess process) {
         builder.types(Handled.class).relay(RELAY);
         for (var queue : plan.queues()) {
-            var subscription = Subscription.of(queue)
-                    .concurrency(plan.concurrency())
-                    .retry(BACKOFF)
-                    .on(Happened.class, (message, tx) -> handle(queue, message, tx, process));
+            var subscription =
+                    Subscription.of(queue).concurrency(plan.concurrency()).retry(BACKOFF);
+            subscription = batches.takesLists() && plan.batch() > 1
+                    ? subscription.onBatch(
+                            Happened.class,
+                            (messages, tx) -> messages.forEach(each -> handle(queue, each, tx, process)))
+                    : subscription.on(Happened.class, (message, tx) -> handle(queue, message, tx, process));
             if (plan.hasBreaker())
                 subscription = subscription.circuitBreaker(
                         wiring.breaker(new SimulatedBreaker(simulation, process + " " + queue)));
