@@ -14,15 +14,12 @@ import dev.tidings.testkit.memory.InMemoryStore;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.random.RandomGenerator;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Instances of one application run different versions side by side, and each version is announced. */
@@ -31,7 +28,6 @@ class AnnouncedVersionsTest {
     private static final String SOURCE = "urn:town";
 
     private final Announcements announcements = InMemoryStore.create().announcements();
-    private final List<Instance> instances = new ArrayList<>();
 
     @EventType("bell.rung")
     record BellRung(String tower, int strokes) {}
@@ -39,12 +35,11 @@ class AnnouncedVersionsTest {
     @EventType(value = "bell.rung", version = "1.1.0")
     record SilentBellRung(String tower) {}
 
-    /** An announcer whose sleep ends only when the test says so. */
+    /** An announcer whose minutes pass only when the test says so. */
     private final class Instance implements Environment {
 
         private final AtomicInteger rounds = new AtomicInteger();
         private final ContractAnnouncer announcer;
-        private volatile Semaphore alarm = new Semaphore(0);
 
         Instance(String source, Class<? extends Record> reads) {
             var subscription = Subscription.of("clock.queue").on(reads, (message, tx) -> {});
@@ -58,21 +53,13 @@ class AnnouncedVersionsTest {
         }
 
         void passMinute() {
-            int before = rounds.get();
-            alarm.release();
-            awaitRound(before);
-        }
-
-        void awaitRound(int before) {
-            Awaitility.await().pollInterval(Duration.ofMillis(2)).until(() -> rounds.get() > before);
+            announcer.run();
+            rounds.incrementAndGet();
         }
 
         @Override
         public boolean tryAcquire(Semaphore permits, int count, Duration atMost) throws InterruptedException {
-            alarm = permits;
-            rounds.incrementAndGet();
-            permits.acquire(count);
-            return false;
+            return Environment.system().tryAcquire(permits, count, atMost);
         }
 
         @Override
@@ -108,9 +95,7 @@ class AnnouncedVersionsTest {
 
     private Instance start(String source, Class<? extends Record> reads) {
         var instance = new Instance(source, reads);
-        instances.add(instance);
-        instance.announcer.start();
-        instance.awaitRound(0);
+        instance.passMinute();
         return instance;
     }
 
@@ -120,11 +105,6 @@ class AnnouncedVersionsTest {
 
     private List<String> versions() {
         return announcements.list().stream().map(Announcement::version).sorted().toList();
-    }
-
-    @AfterEach
-    void stop() {
-        instances.forEach(instance -> instance.announcer.close());
     }
 
     @Test
@@ -141,7 +121,7 @@ class AnnouncedVersionsTest {
     @Test
     void a_running_version_removes_one_that_has_stopped() {
         var old = start(SOURCE, BellRung.class);
-        start(SOURCE, SilentBellRung.class).announcer.close();
+        start(SOURCE, SilentBellRung.class);
         assertThat(versions()).containsExactly("1.0.0", "1.1.0");
 
         passTenMinutes(old);
@@ -151,7 +131,7 @@ class AnnouncedVersionsTest {
 
     @Test
     void the_announcement_of_a_stopped_application_stays() {
-        start(SOURCE + "-hall", BellRung.class).announcer.close();
+        start(SOURCE + "-hall", BellRung.class);
 
         passTenMinutes(start(SOURCE, SilentBellRung.class));
 

@@ -1,6 +1,7 @@
 package dev.tidings.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Inbox;
@@ -65,13 +66,13 @@ final class BackupLatency {
 
     /** Measures while some instances maintain the inbox. */
     private static long[] measure(HikariDataSource pool, long seconds) throws Exception {
-        var keepers = new ArrayList<InboxKeeper>();
+        var keepers = new ArrayList<Housekeeper>();
         for (int i = 0; i < INSTANCES; i++) {
-            var keeper =
-                    new InboxKeeper(PostgresStore.of(pool, SCHEMA).inbox(), Duration.ofDays(7), Environment.system());
+            var keeper = new InboxKeeper(PostgresStore.of(pool, SCHEMA).inbox(), Duration.ofDays(7));
             keeper.handled(key());
-            keeper.start();
-            keepers.add(keeper);
+            keepers.add(new Housekeeper(Environment.system()));
+            keepers.getLast().add("inbox-keeper", keeper);
+            keepers.getLast().start();
         }
         try (var threads = Executors.newFixedThreadPool(THREADS)) {
             var inbox = PostgresStore.of(pool, SCHEMA).inbox();
@@ -81,7 +82,7 @@ final class BackupLatency {
             for (var times : threads.invokeAll(Collections.nCopies(THREADS, using))) all.addAll(times.get());
             return all.stream().mapToLong(Long::longValue).sorted().toArray();
         } finally {
-            keepers.forEach(InboxKeeper::close);
+            keepers.forEach(Housekeeper::close);
         }
     }
 

@@ -14,6 +14,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.DueWatch;
+import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.KeepAlive;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
@@ -124,7 +125,6 @@ public final class Assembly {
                 : messaging.unitOfWork(ports.chosenTransactions(), strategy, store);
         this.requests = messaging.requests(broker, format, ports.chosenTransactions(), environment);
         this.watch = new HandlerWatch(environment);
-        var retention = new RetentionKeeper(store, settings.retention(), environment);
         this.recurring = new RecurringEngine(
                 application.recurring(), store, new RecurringEngine.Parts(source, unitOfWork, watch, environment));
         var sagas = application.sagas().isEmpty() ? null : newSagaEngine(types, relay);
@@ -134,19 +134,12 @@ public final class Assembly {
         this.consumers = newConsumers(subscriptions, listeners);
         var projections = newEventEngine(types);
         this.events = projections == null ? null : projections.events();
-        var announcer = newAnnouncer(subscriptions);
         var recorder = newRecorder(subscriptions);
         var trends = recorder == null ? null : newTrends(name, subscriptions);
         this.lookout = newLookout();
-        var notes = newNotes();
-        var sources = new Sampler.Sources(
-                broker,
-                store,
-                consumers::states,
-                watch,
-                relay == null ? () -> null : relay::lanes,
-                () -> lookout.all(SAMPLE_WAITS));
-        var sampler = new Sampler(listeners, sources, environment);
+        var housekeeper = newHousekeeper(subscriptions, listeners, relay);
+        if (recorder != null) messaging.published().whenNew(housekeeper.add("description", recorder));
+        if (trends != null) housekeeper.add("trends", trends);
         var topology = consumers.topology().and(exchangesOf(types));
         var contact = new FirstContact(settings, environment);
 
@@ -161,21 +154,16 @@ public final class Assembly {
             parts.add(Part.startedBy(sagas::start)
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
-        if (recorder != null)
-            parts.add(Part.startedBy(() -> recorder.start(contact.isDatabaseUp(), trends))
-                    .at(STOP_REPORTS, recorder::close));
+        if (recorder != null) parts.add(Part.startedBy(() -> recorder.start(contact.isDatabaseUp())));
         if (store != null && relay != null) parts.add(dueWatch(store, relay, sagas));
         parts.add(Part.startedBy(consumers::start).at(AWAIT_HANDLERS, () -> consumers.close(settings.drainTimeout())));
         parts.add((application.hasWork() ? Part.startedBy(watch::start) : Part.withoutStart())
                 .at(STOP_REPORTS, watch::stop));
-        parts.add(Part.startedBy(sampler::start).at(STOP_CHORES, sampler::stop));
-        if (notes != null) parts.add(Part.startedBy(notes::start).at(STOP_REPORTS, notes::close));
-        parts.add(Part.startedBy(retention::start).at(STOP_CHORES, retention::stop));
+        parts.add(Part.startedBy(housekeeper::start).at(STOP_REPORTS, housekeeper::close));
         parts.add(Part.startedBy(recurring::start)
                 .at(STOP_TICKS, recurring::stop)
                 .waitingAt(AWAIT_LOOPS, recurring::awaitEnd));
         if (history != null) parts.add(Part.startedBy(history::start).at(DISCONNECT, history::close));
-        if (announcer != null) parts.add(Part.startedBy(announcer::start).at(STOP_REPORTS, announcer::close));
         if (projections != null)
             parts.add(Part.startedBy(projections::start)
                     .at(STOP_LOOPS, projections::stop)
@@ -334,9 +322,26 @@ public final class Assembly {
         return new Lookout(broker, store, work, environment);
     }
 
-    private @Nullable TroubleNotes newNotes() {
-        var records = store == null ? null : store.troubles();
-        return records == null ? null : new TroubleNotes(records, source, lookout::own, environment);
+    private Housekeeper newHousekeeper(List<Subscription> subscriptions, Listeners listeners, @Nullable Relay relay) {
+        var housekeeper = new Housekeeper(environment);
+        if (relay != null) relay.addChoresTo(housekeeper);
+        consumers.addChoresTo(housekeeper);
+        var sources = new Sampler.Sources(
+                broker,
+                store,
+                consumers::states,
+                watch,
+                relay == null ? () -> null : relay::lanes,
+                () -> lookout.all(SAMPLE_WAITS));
+        if (listeners.isActive()) housekeeper.add("sampler", new Sampler(listeners, sources, environment));
+        var troubles = store == null ? null : store.troubles();
+        if (troubles != null)
+            housekeeper.add("troubles", new TroubleNotes(troubles, source, lookout::own, environment));
+        var announcer = newAnnouncer(subscriptions);
+        if (announcer != null) housekeeper.add("contracts", announcer);
+        var age = blueprint.settings().retention();
+        if (store != null && age != null) housekeeper.add("retention", new RetentionKeeper(store, age, housekeeper));
+        return housekeeper;
     }
 
     private static Topology exchangesOf(MessageTypes types) {

@@ -5,7 +5,7 @@ package dev.tidings.internal.assembly;
  * {@code stopConsuming()} runs only those from {@link #STOP_TICKS} to {@link #AWAIT_LOOPS}, within the drain timeout.
  */
 enum Stage {
-    /** Measuring and cleaning up end, because nothing needs them. */
+    /** The shared poll ends, because nothing needs it. */
     STOP_CHORES,
     /** Recurring messages make no further work. */
     STOP_TICKS,

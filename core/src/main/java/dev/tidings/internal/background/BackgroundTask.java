@@ -161,14 +161,18 @@ public final class BackgroundTask {
 
     private void recover(Throwable failure) throws InterruptedException {
         var pause = setbacks.pause();
+        logFailure(name, pause, failure, setbacks);
+        FaultLog.tell(pass::failed);
+        pause(pause);
+    }
+
+    static void logFailure(String name, Duration pause, Throwable failure, FailurePauses setbacks) {
         FaultLog.tell(() -> log.warn(
                 "background task failed, task={} retryWithin={} ms: {}",
                 name,
                 pause.toMillis(),
                 failure.toString(),
                 setbacks.unknownStack(failure)));
-        FaultLog.tell(pass::failed);
-        pause(pause);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.tidings.Limits;
 import dev.tidings.Pauses;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.AllSteps;
+import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.inbox.InboxKeeper;
@@ -200,9 +201,12 @@ public final class Consumers {
         return consumers.stream().map(QueueConsumer::state).toList();
     }
 
+    public void addChoresTo(Housekeeper housekeeper) {
+        if (keeper != null && !consumers.isEmpty()) housekeeper.add("inbox-keeper", keeper);
+    }
+
     /** Begins to fetch messages. Idempotent; does nothing after {@link #close}. */
     public void start() {
-        if (keeper != null && !consumers.isEmpty()) keeper.start();
         if (pauses != null && !consumers.isEmpty()) pauses.start();
         consumers.forEach(QueueConsumer::start);
     }
@@ -222,7 +226,6 @@ public final class Consumers {
         steps.add(() -> giveBack(unbegun, givenBack));
         for (var consumer : consumers) steps.add(() -> consumer.awaitHandlers(until(deadline)));
         steps.add(() -> await(givenBack, deadline));
-        if (keeper != null) steps.add(keeper::close);
         if (pauses != null) steps.add(pauses::close);
         AllSteps.run(steps);
     }

@@ -1,8 +1,7 @@
 package dev.tidings.internal.consumer;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.background.BackgroundTask;
-import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.background.Chore;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
@@ -25,17 +24,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces the message types that the subscriptions read, as soon as the database answers. Thread-safe.
+ * Announces the message types that the subscriptions read, as soon as the database answers.
  *
  * <p>Each version of an application announces under a name of its own, and renews its announcements every minute. A
  * running version removes the others when they stop renewing. So the last version stays when all have stopped. Release
  * 9e1fd961 announces once, under the source alone. It may still run, so only a person removes its announcements.
  */
-public final class ContractAnnouncer {
+public final class ContractAnnouncer implements Chore {
 
     private static final Logger log = LoggerFactory.getLogger(ContractAnnouncer.class);
 
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration RENEWAL = Duration.ofMinutes(1);
     private static final int SILENT_ROUNDS = 5;
 
@@ -45,9 +43,7 @@ public final class ContractAnnouncer {
     private final MessageContracts contracts;
     private final MessageFormat format;
     private final Environment environment;
-    private final BackgroundTask task;
 
-    // Only the task's thread uses these.
     private final Map<String, Sighting> others = new HashMap<>();
     private List<Reading> reads = List.of();
     private String application = "";
@@ -70,19 +66,10 @@ public final class ContractAnnouncer {
         this.contracts = contracts;
         this.format = format;
         this.environment = environment;
-        this.task = BackgroundTask.of(
-                "tidings-contracts", environment, new FailurePauses(FIRST_PAUSE, RENEWAL), this::announce);
     }
 
-    public void start() {
-        task.start();
-    }
-
-    public void close() {
-        task.stop();
-    }
-
-    private Duration announce() {
+    @Override
+    public Duration run() {
         if (application.isEmpty()) describe();
         var seen = Map.copyOf(others);
         others.clear(); // after a failure the count begins again, because the others may have failed too

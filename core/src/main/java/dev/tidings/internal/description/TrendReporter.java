@@ -1,6 +1,7 @@
 package dev.tidings.internal.description;
 
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.background.Chore;
 import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.spi.store.TrendRecords;
 import dev.tidings.spi.store.TrendRecords.Measurement;
@@ -18,9 +19,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Measures the queues every ten seconds, and reports to the store: at once if there is news, and otherwise every
- * minute. A failure never stops the service. The start uses it, and then only the task of {@link ServiceRecorder}.
+ * minute. A failure never stops the service. The start uses it, and then only the housekeeper.
  */
-public final class TrendReporter {
+public final class TrendReporter implements Chore {
 
     private static final Logger log = LoggerFactory.getLogger(TrendReporter.class);
 
@@ -47,7 +48,7 @@ public final class TrendReporter {
     private long number;
     private long dueAt;
     private boolean hasWarned;
-    private volatile boolean isFailing;
+    private boolean isFailing;
 
     private record Taken(long at, Map<String, QueueCount> queues) {}
 
@@ -73,7 +74,8 @@ public final class TrendReporter {
     }
 
     /** Measures and reports if that is due. Returns the time until the next call. */
-    Duration run() {
+    @Override
+    public Duration run() {
         long left = dueAt - nanoTime.getAsLong();
         if (left > 0) return Duration.ofNanos(left);
         measure(knownAges());
@@ -83,14 +85,10 @@ public final class TrendReporter {
         return EVERY;
     }
 
-    void end() {
+    @Override
+    public void end() {
         measure(nothingHeld());
         report(true);
-    }
-
-    /** Returns whether the last report failed. Any thread may ask. */
-    boolean isFailing() {
-        return isFailing;
     }
 
     /** Before its start and after its stop, the instance holds no message. Each other age replaces a zero. */

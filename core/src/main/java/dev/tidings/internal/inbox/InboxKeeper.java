@@ -1,9 +1,7 @@
 package dev.tidings.internal.inbox;
 
 import dev.tidings.Message;
-import dev.tidings.internal.background.BackgroundTask;
-import dev.tidings.internal.background.FailurePauses;
-import dev.tidings.spi.Environment;
+import dev.tidings.internal.background.Chore;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;
 import java.sql.SQLException;
@@ -15,32 +13,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Reports the progress of the consumers to the inbox, which then forgets old messages. Thread-safe; {@link #start} and
- * {@link #close} are idempotent.
+ * Reports the progress of the consumers to the inbox, which then forgets old messages. Thread-safe.
  */
-public final class InboxKeeper {
+public final class InboxKeeper implements Chore {
 
     private static final Duration PERIOD = Duration.ofMinutes(1);
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
 
     private final Inbox inbox;
     private final Duration retention;
     private final Map<String, Instant> newest = new ConcurrentHashMap<>();
     private final UnaryOperator<Map<String, Instant>> progress;
-    private final BackgroundTask task;
 
-    public InboxKeeper(Inbox inbox, Duration retention, Environment environment) {
-        this(inbox, retention, UnaryOperator.identity(), environment);
+    public InboxKeeper(Inbox inbox, Duration retention) {
+        this(inbox, retention, UnaryOperator.identity());
     }
 
     /** @param progress turns the time of each consumer's newest message into the time that it has passed */
-    public InboxKeeper(
-            Inbox inbox, Duration retention, UnaryOperator<Map<String, Instant>> progress, Environment environment) {
+    public InboxKeeper(Inbox inbox, Duration retention, UnaryOperator<Map<String, Instant>> progress) {
         this.progress = progress;
         this.inbox = inbox;
         this.retention = retention;
-        this.task = BackgroundTask.of(
-                "tidings-inbox-keeper", environment, new FailurePauses(AFTER_FAILURE, PERIOD), this::keep);
     }
 
     /** Notes the progress of a consumer. */
@@ -51,15 +43,8 @@ public final class InboxKeeper {
             newest.merge(key.consumer(), key.time(), (a, b) -> a.isAfter(b) ? a : b);
     }
 
-    public void start() {
-        task.start();
-    }
-
-    public void close() {
-        task.stop();
-    }
-
-    private Duration keep() throws SQLException {
+    @Override
+    public Duration run() throws SQLException {
         inbox.keep(progress.apply(new HashMap<>(newest)), retention);
         return PERIOD;
     }

@@ -3,8 +3,7 @@ package dev.tidings.internal.monitoring;
 import dev.tidings.BrokerStatus;
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Trouble;
-import dev.tidings.internal.background.BackgroundTask;
-import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.background.Chore;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.monitoring.QueueSample;
@@ -21,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Samples the state of the instance for the listeners every ten seconds, so that reading a metric costs no query. */
-public final class Sampler {
+public final class Sampler implements Chore {
 
     private static final Logger log = LoggerFactory.getLogger(Sampler.class);
 
@@ -30,8 +29,7 @@ public final class Sampler {
     private final Listeners listeners;
     private final Sources sources;
     private final Environment environment;
-    private final BackgroundTask task;
-    private final Map<String, HeadAge> heads = new HashMap<>(); // for the task only
+    private final Map<String, HeadAge> heads = new HashMap<>();
 
     /**
      * The sources of a sample.
@@ -50,7 +48,6 @@ public final class Sampler {
         this.listeners = listeners;
         this.sources = sources;
         this.environment = environment;
-        this.task = BackgroundTask.of("tidings-sampler", environment, new FailurePauses(EVERY, EVERY), this::look);
     }
 
     private record Look(
@@ -71,16 +68,13 @@ public final class Sampler {
             @Nullable Duration ageBudget)
             implements QueueSample {}
 
-    /** Does nothing without listeners. */
-    public void start() {
-        if (listeners.isActive()) task.start();
+    @Override
+    public Duration longestPause() {
+        return EVERY;
     }
 
-    public void stop() {
-        task.stop();
-    }
-
-    private Duration look() {
+    @Override
+    public Duration run() {
         var troubles = sources.troubles().get();
         listeners.sampled(new Look(
                 sources.broker().status(), queues(), backlogs(), sources.lanes().get(), troubles));

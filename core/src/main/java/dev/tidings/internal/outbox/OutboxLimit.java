@@ -1,9 +1,7 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.OutboxFullException;
-import dev.tidings.internal.background.BackgroundTask;
-import dev.tidings.internal.background.FailurePauses;
-import dev.tidings.spi.Environment;
+import dev.tidings.internal.background.Chore;
 import dev.tidings.spi.store.OutboxView;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -13,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Refuses to publish while too many messages wait in the outbox. It counts them in the background, so that a publish
  * costs no query. Thread-safe.
  */
-final class OutboxLimit {
+final class OutboxLimit implements Chore {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxLimit.class);
 
@@ -21,26 +19,21 @@ final class OutboxLimit {
 
     private final OutboxView outbox;
     private final long most;
-    private final BackgroundTask task;
     private volatile boolean isFull;
 
     /** @param most 0 for no limit */
-    OutboxLimit(OutboxView outbox, long most, Environment environment) {
+    OutboxLimit(OutboxView outbox, long most) {
         this.outbox = outbox;
         this.most = most;
-        this.task =
-                BackgroundTask.of("tidings-outbox-limit", environment, new FailurePauses(EVERY, EVERY), this::count);
     }
 
-    void start() {
-        if (most > 0) task.start();
+    @Override
+    public Duration longestPause() {
+        return EVERY;
     }
 
-    void close() {
-        task.stop();
-    }
-
-    private Duration count() {
+    @Override
+    public Duration run() {
         boolean full = outbox.waiting(most + 1) > most;
         if (full != isFull) {
             if (full) log.error("outbox full, limit={}; publishing is refused", most);

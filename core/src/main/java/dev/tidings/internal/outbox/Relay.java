@@ -6,6 +6,7 @@ import dev.tidings.RelaySettings;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.Broker;
@@ -99,7 +100,7 @@ public final class Relay {
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
 
         this.check = new CursorCheck(records, owner, environment);
-        this.limit = new OutboxLimit(view, settings.maxWaiting(), environment);
+        this.limit = new OutboxLimit(view, settings.maxWaiting());
         this.floors = new Floors(records, owner, settings, environment);
         this.unread = new UnreadLanes(settings);
         this.poll = new IdlePoll(this::wakeHere, environment);
@@ -123,6 +124,10 @@ public final class Relay {
         return new StoreInOutbox(outbox, schedule, limit, this);
     }
 
+    public void addChoresTo(Housekeeper housekeeper) {
+        if (settings.maxWaiting() > 0) housekeeper.add("outbox-limit", limit);
+    }
+
     /** Starts the relay, even if database or broker are down. */
     public void start() {
         lifecycle.lock();
@@ -130,7 +135,6 @@ public final class Relay {
             if (listening != null || task.isStopping()) return;
             listening = signal.listenForLanes(this::heard);
             due.start();
-            limit.start();
             task.start();
         } finally {
             lifecycle.unlock();
@@ -147,7 +151,6 @@ public final class Relay {
         try {
             task.stop();
             due.close();
-            limit.close();
             signals = listening;
         } finally {
             lifecycle.unlock();

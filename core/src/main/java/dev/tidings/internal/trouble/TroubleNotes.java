@@ -2,8 +2,7 @@ package dev.tidings.internal.trouble;
 
 import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
-import dev.tidings.internal.background.BackgroundTask;
-import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.background.Chore;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.TroubleRecords;
 import java.net.URI;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Notes the troubles that only this instance knows in the store, so that the doctor and the console see them. An
  * instance without such troubles runs no statement.
  */
-public final class TroubleNotes {
+public final class TroubleNotes implements Chore {
 
     private static final Logger log = LoggerFactory.getLogger(TroubleNotes.class);
 
@@ -26,19 +25,16 @@ public final class TroubleNotes {
     /** The note of an instance that has died disappears after this time. */
     private static final Duration VALIDITY = Duration.ofSeconds(30);
 
-    private static final Duration ENDS_WITHIN = Duration.ofSeconds(1);
-
     private final TroubleRecords records;
     private final String instance;
     private final Supplier<List<Trouble>> own;
-    private final BackgroundTask task;
-    private volatile boolean mayHaveNote;
+    private boolean mayHaveNote;
+    private boolean isFirst = true;
 
     public TroubleNotes(TroubleRecords records, URI source, Supplier<List<Trouble>> own, Environment environment) {
         this.records = records;
         this.instance = nameOf(source, environment);
         this.own = own;
-        this.task = BackgroundTask.of("tidings-troubles", environment, new FailurePauses(EVERY, EVERY), new Pass());
     }
 
     /** The host leads a person to the log. Containers have its name in the environment, and a look-up could block. */
@@ -49,38 +45,25 @@ public final class TroubleNotes {
                 + Integer.toHexString(environment.random().nextInt());
     }
 
-    public void start() {
-        task.start();
+    @Override
+    public Duration longestPause() {
+        return EVERY;
     }
 
-    /** Deletes the note, if the database answers soon. Otherwise the note expires. */
-    public void close() {
-        task.stop();
-        try {
-            if (mayHaveNote && !task.awaitEnd(ENDS_WITHIN)) task.interrupt();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Each instance is still connecting to the broker at its first pass, and that is no trouble. */
+    @Override
+    public Duration run() {
+        note(own.get().stream()
+                .filter(trouble -> !(isFirst && TroubleKind.BROKER_DISCONNECTED.is(trouble)))
+                .toList());
+        isFirst = false;
+        return EVERY;
     }
 
-    private final class Pass implements BackgroundTask.Pass {
-
-        private boolean isFirst = true;
-
-        /** Each instance is still connecting to the broker at its first pass, and that is no trouble. */
-        @Override
-        public Duration run() {
-            note(own.get().stream()
-                    .filter(trouble -> !(isFirst && TroubleKind.BROKER_DISCONNECTED.is(trouble)))
-                    .toList());
-            isFirst = false;
-            return EVERY;
-        }
-
-        @Override
-        public void end(boolean interrupted) {
-            if (!interrupted) note(List.of());
-        }
+    /** Deletes the note. If the database does not answer soon, the note expires. */
+    @Override
+    public void end() {
+        note(List.of());
     }
 
     private void note(List<Trouble> troubles) {

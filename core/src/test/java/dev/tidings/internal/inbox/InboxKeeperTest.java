@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Message;
+import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class InboxKeeperTest {
@@ -27,11 +29,17 @@ class InboxKeeperTest {
 
     private final Queue<Map<String, Instant>> kept = new ConcurrentLinkedQueue<>();
     private final AtomicReference<@Nullable Error> fault = new AtomicReference<>();
-    private final InboxKeeper keeper = new InboxKeeper(new Noting(), Duration.ofDays(7), Environment.system());
+    private final InboxKeeper keeper = new InboxKeeper(new Noting(), Duration.ofDays(7));
+    private final Housekeeper housekeeper = new Housekeeper(Environment.system());
+
+    @BeforeEach
+    void add() {
+        housekeeper.add("inbox-keeper", keeper);
+    }
 
     @AfterEach
     void close() {
-        keeper.close();
+        housekeeper.close();
     }
 
     @Test
@@ -41,7 +49,7 @@ class InboxKeeperTest {
         keeper.handled(key("bell", NOON.plusSeconds(1)));
         keeper.handled(key("door", NOON.minusSeconds(1)));
 
-        keeper.start();
+        housekeeper.start();
 
         await().until(() -> !kept.isEmpty());
         assertThat(kept).first().isEqualTo(Map.of("bell", NOON.plusSeconds(2), "door", NOON.minusSeconds(1)));
@@ -52,23 +60,10 @@ class InboxKeeperTest {
         keeper.handled(key("bell", Message.UNKNOWN_TIME));
         keeper.handled(key("door", NOON));
 
-        keeper.start();
+        housekeeper.start();
 
         await().until(() -> !kept.isEmpty());
         assertThat(kept).first().isEqualTo(Map.of("door", NOON));
-    }
-
-    @Test
-    void it_starts_once_and_never_after_a_close() throws Exception {
-        keeper.start();
-        keeper.start();
-        await().until(() -> !kept.isEmpty());
-        var closed = new InboxKeeper(new Noting(), Duration.ofDays(7), Environment.system());
-
-        closed.close();
-        closed.start();
-
-        await().during(Duration.ofMillis(200)).until(() -> kept.size() == 1);
     }
 
     @Test
@@ -76,7 +71,7 @@ class InboxKeeperTest {
         fault.set(new LinkageError("as this test wants it"));
         keeper.handled(key("bell", NOON));
 
-        keeper.start();
+        housekeeper.start();
 
         await().until(() -> !kept.isEmpty());
         assertThat(kept).first().isEqualTo(Map.of("bell", NOON));

@@ -32,11 +32,8 @@ class TroubleNotesStartTest {
         var notes = new TroubleNotes(
                 records, URI.create("urn:ship"), () -> List.of(connecting, tick), Environment.system());
 
-        notes.start();
-        try {
-            assertThat(first.get()).containsExactly(tick);
-        } finally {
-            notes.close();
-        }
+        notes.run();
+
+        assertThat(first.get()).containsExactly(tick);
     }
 }

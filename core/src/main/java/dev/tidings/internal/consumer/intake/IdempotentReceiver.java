@@ -67,7 +67,7 @@ public final class IdempotentReceiver {
     public record Memory(Inbox inbox, SharedInboxQuery looks, InboxKeeper keeper) {
 
         public static Memory of(Inbox inbox, Duration retention, Broker broker, Environment environment) {
-            var keeper = new InboxKeeper(inbox, retention, new SlowestPartition(broker, environment), environment);
+            var keeper = new InboxKeeper(inbox, retention, new SlowestPartition(broker, environment));
             return new Memory(inbox, new SharedInboxQuery(inbox), keeper);
         }
     }

@@ -164,8 +164,8 @@ class DatabaseProblemsTest {
         var pauses = waits("Inbox.keep").stream().map(Duration::toMillis).toList();
         Stage.assertPauses(pauses.subList(4, pauses.size()), 2_000, 4_000, 8_000, 16_000, 32_000, 60_000);
 
-        one.stopConsuming();
-        stage.until(one::hasStopped);
+        one.closesAndLives();
+        stage.passes(ofSeconds(1));
         int before = stage.called("Inbox.keep").size();
         stage.passes(ofMinutes(5));
         assertThat(stage.called("Inbox.keep")).hasSize(before);
