@@ -47,7 +47,7 @@ final class SagaTimers {
 
     private static final Duration SHORTEST_SLEEP = Duration.ofMillis(5);
 
-    /** Lets looks at the outbox gather, so that many share a transaction.  */
+    /** Lets looks at the outbox gather, so that many share a transaction. */
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
     private static final Duration NOT_FOR_US = Duration.ofMillis(200);
@@ -150,14 +150,14 @@ final class SagaTimers {
             if (task.isStopping()) return Duration.ZERO;
             if (!looked.sagas().contains(id)) any |= wakeOrPutOff(id);
         }
-        if (!any && 2 * looked.changed() < looked.sagas().size()) return inTurn(NOT_FOR_US);
-        if (looked.changed() > 0) return due.size() < BATCH ? inTurn(BETWEEN_LOOKS) : SHORTEST_SLEEP;
+        if (!any && 2 * looked.changed() < looked.sagas().size()) return afterLosing();
+        if (looked.changed() > 0) return due.size() < BATCH ? BETWEEN_LOOKS : SHORTEST_SLEEP;
         return any ? SHORTEST_SLEEP : NOT_FOR_US;
     }
 
-    /** Stretches a pause, so that all instances together look as often as one would. */
-    private Duration inTurn(Duration pause) {
-        return Collections.min(List.of(pause.multipliedBy(instances.getAsInt()), LONGEST_SLEEP));
+    /** Another instance was quicker, and goes on. The more instances there are, the longer this one stays out. */
+    private Duration afterLosing() {
+        return Collections.min(List.of(NOT_FOR_US.multipliedBy(instances.getAsInt()), LONGEST_SLEEP));
     }
 
     /** After a failure, each saga looks in a transaction of its own. So only the culprit is put off. */
