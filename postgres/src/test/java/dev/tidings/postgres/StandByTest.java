@@ -40,4 +40,28 @@ class StandByTest {
         other.inTransaction(tx -> tx.publish(new Moved("chair", 2)));
         await().until(() -> broker.published().size() == 1);
     }
+
+    /** The active relay leaves a message behind, as with a backlog that outlasts its close. */
+    @Test
+    void the_last_instance_empties_the_outbox_at_its_close_although_it_stood_by() {
+        var broker = new TroubledBroker(world.broker().connect());
+        broker.losesConfirmOf(body -> true);
+        var active = world.start(
+                broker, application -> application.types(Moved.class).relay(SELDOM));
+        await().until(() -> world.store().outboxView().status().ownerless().isEmpty());
+        var pool = world.pool(settings -> {});
+        var last = world.start(application -> application
+                .store(PostgresStore.of(pool, world.schema()))
+                .types(Moved.class)
+                .relay(SELDOM));
+        await().until(() -> world.count("select count(*) from {schema}.outbox_relay") == 2);
+        await("no connection listens").until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+        last.inTransaction(tx -> tx.publish(new Moved("chair", 1)));
+        await().until(() -> !broker.published().isEmpty());
+
+        active.close();
+        last.close();
+
+        assertThat(world.outboxDepth()).isZero();
+    }
 }

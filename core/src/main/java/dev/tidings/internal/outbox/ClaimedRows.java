@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.RelaySettings;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
+import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
 import java.sql.SQLException;
@@ -96,6 +97,8 @@ final class ClaimedRows {
     boolean settle() throws SQLException, InterruptedException {
         int all = left.size();
         burst.awaitAll();
+        if (burst.failed().stream().anyMatch(each -> !(each.outcome() instanceof PublishOutcome.Unroutable))
+                && broker.takesMessages()) leases.load().failed(environment.nanoTime());
         remove(burst.done());
         for (var row : burst.done()) left.remove(row.key());
         for (var key : hold()) left.remove(key);

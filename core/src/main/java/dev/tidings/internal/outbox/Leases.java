@@ -4,7 +4,6 @@ import dev.tidings.RelaySettings;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.OutboxRecord;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,8 +69,8 @@ final class Leases {
         return owners;
     }
 
-    void claimed(List<OutboxRecord> rows) {
-        load.claimed(rows, cursors.size(), environment.nanoTime());
+    RelayLoad load() {
+        return load;
     }
 
     Set<Integer> lanes() {

@@ -64,7 +64,6 @@ public final class Relay {
     private final RelaySettings settings;
     private final Environment environment;
     private final Leases leases;
-
     private final CursorCheck check;
     private final Floors floors;
     private final UnreadLanes unread;
@@ -98,7 +97,6 @@ public final class Relay {
         this.settings = settings;
         this.environment = environment;
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
-
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting());
         this.floors = new Floors(records, owner, settings, environment);
@@ -247,6 +245,7 @@ public final class Relay {
     /** Publishes messages that were committed just before the close, if database and broker answer. */
     private void drain() {
         try {
+            if (leases.standBy()) leases.lookAgain(); // it has not heard whether the active relay is gone
             long deadline = environment.nanoTime() + LONGEST_DRAIN.toNanos();
             do leases.cursors().forEach(LaneCursor::searchAtOnce);
             while (environment.nanoTime() < deadline && pass(UnreadLanes.ALL));
@@ -318,7 +317,7 @@ public final class Relay {
         var room = batch == null ? new OutboxRecords.Limit(settings.batch(), settings.batchBytes()) : batch.room();
         var claim = records.claim(owner, positions, room);
         var rows = noteSeen(positions, claim);
-        leases.claimed(rows);
+        leases.load().claimed(rows, leases.lanes().size(), environment.nanoTime());
         if (!rows.isEmpty()) {
             if (batch == null) batch = new ClaimedRows(records, broker, leases, settings, environment);
             batch.add(rows);
@@ -349,12 +348,13 @@ public final class Relay {
         lookForStrandedAt = now + LOOK_FOR_STRANDED.toNanos();
     }
 
-    /** Gives the lanes to other instances after a while, because they may still reach the broker. */
+    /** Takes no lanes, and gives its own to other instances after a while, because they may still reach the broker. */
     private void waitForBroker() throws SQLException {
         long now = environment.nanoTime();
         if (cutOffSince == null) cutOffSince = now;
-        if (now - cutOffSince < settings.lease().toNanos()) leases.keep();
-        else if (leases.begun()) {
+        if (now - cutOffSince < settings.lease().toNanos()) {
+            if (leases.untilDue(now) == 0) leases.renewIfPossible();
+        } else if (leases.begun()) {
             log.warn("broker unavailable, owner={}; lanes go to other instances: {}", owner, broker.status());
             leases.leave();
         }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells from the size of its claims whether one relay is too slow for all lanes. For the relay's thread. */
+/** Tells from its claims and failures whether one relay must not hold all lanes. For the relay's thread. */
 final class RelayLoad {
     /** A shorter backlog is gone before the lanes have moved. */
     private static final Duration FULL_FOR = Duration.ofSeconds(3);
@@ -31,6 +31,11 @@ final class RelayLoad {
         if (2 * filled * Lane.COUNT < heldLanes) fullSince = null;
         else if (fullSince == null) fullSince = now;
         else if (now - fullSince >= FULL_FOR.toNanos()) behindAt = now;
+    }
+
+    /** Notes a failed publish on a working connection. Other instances may not have this problem. */
+    void failed(long now) {
+        behindAt = now;
     }
 
     boolean isBehind(long now) {

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.spi.PublishOutcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +70,38 @@ class ActiveRelayTest {
         relays.publish(one, 200);
 
         assertThat(publishers()).hasSize(1);
+    }
+
+    @Test
+    void a_relay_without_a_broker_leaves_free_lanes_to_one_that_can_publish() {
+        var active = relays.start("active").instance();
+        stage.passes(ofSeconds(1));
+        var cutOff = relays.start("cut off");
+        stage.passes(ofSeconds(5));
+        cutOff.cutOff(true);
+        active.close();
+        stage.until(() -> !active.isAlive());
+        var healthy = relays.start("healthy").instance();
+        stage.passes(ofSeconds(1));
+        var before = stage.now();
+
+        relays.publish(healthy, 40);
+
+        assertThat(relays.sent().getFirst().at().minus(before)).isLessThan(ofSeconds(3));
+    }
+
+    @Test
+    void a_relay_that_gets_no_confirms_holds_up_only_its_share() {
+        var two = besideSlowRelay();
+        relays.answers(what ->
+                relays.sent().getLast().instance().equals("one") ? new PublishOutcome.Unknown(ofSeconds(10)) : null);
+
+        two.transacts(tx -> {
+            for (int door = 0; door < 8; door++) tx.publish(new Stage.BellPressed("door" + door, 1));
+        });
+        stage.passes(ofSeconds(30));
+
+        assertThat(relays.by("two")).isPositive();
     }
 
     private List<String> publishers() {
