@@ -41,8 +41,9 @@ public interface Subscription {
      * Adds a handler that takes a list of waiting messages. Otherwise as {@link #on}. The subscription is then
      * {@link #batched}, by default with 50 messages. If it also has handlers for single messages, you must set the number.
      *
-     * <p>A list ends before a message for another handler, or with other propagated extensions. Retries and redeliveries
-     * come alone. So does each message without a store, and if a {@link MessageInterceptor} or {@link #around} surrounds
+     * <p>A list ends before a message for another handler, and its messages have equal propagated extensions.
+     * Retries and redeliveries come alone.
+     * So does each message without a store, and if a {@link MessageInterceptor} or {@link #around} surrounds
      * the handler; the log then warns at the start. The {@link #timeout} is for the whole list.
      */
     default <T> Subscription onBatch(Class<T> type, BatchHandler<T> handler) {

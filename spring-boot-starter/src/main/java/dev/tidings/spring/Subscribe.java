@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  * declare a bean with {@link dev.tidings.Subscription#answer}.
  *
  * <p>A method that takes a {@code List} of records or messages gets several at a time: see
- * {@link dev.tidings.Subscription#onBatch}.
+ * {@link dev.tidings.Subscription#onBatch}. Only a list of one passes its correlation on.
  *
  * <p>The method runs in a transaction, on a virtual thread. Messages that it publishes with the injected
  * {@link dev.tidings.Publisher} leave with the transaction. They inherit the correlation id and have the handled

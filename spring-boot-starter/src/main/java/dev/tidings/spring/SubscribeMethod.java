@@ -9,6 +9,7 @@ import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -133,9 +134,10 @@ final class SubscribeMethod implements MethodHandler {
                 .map(argument -> switch (argument) {
                     case DATA ->
                         takesList
-                                ? messages.stream().map(Message::data).toList()
+                                ? new ArrayList<>(
+                                        messages.stream().map(Message::data).toList())
                                 : messages.getFirst().data();
-                    case MESSAGE -> takesList ? messages : messages.getFirst();
+                    case MESSAGE -> takesList ? new ArrayList<>(messages) : messages.getFirst();
                     case TRANSACTION -> tx;
                 })
                 .toArray();

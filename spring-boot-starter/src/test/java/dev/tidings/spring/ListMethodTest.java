@@ -9,6 +9,7 @@ import dev.tidings.Publisher;
 import dev.tidings.Tidings;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,6 +62,23 @@ class ListMethodTest {
                     assertThat(database.berths()).containsExactly("Argo", "Beagle", "Vasa", "Zarya");
                     assertThat(context.getBean(Berths.class).longest()).isGreaterThan(1);
                 });
+    }
+
+    @Test
+    void a_method_may_sort_its_list() {
+        database.under(harbour.application(), 4).withBean(Sorting.class).run(context -> {
+            harbour.publish(ShipSighted.called("Argo"));
+
+            await().until(() -> harbour.entries().size() == 1);
+        });
+    }
+
+    record Sorting(Publisher publisher) {
+        @Subscribe(queue = "sorting.queue")
+        void on(List<ShipSighted> ships) {
+            ships.sort(Comparator.comparing(ShipSighted::name));
+            for (var ship : ships) publisher.publish(new LogWritten(ship.name()));
+        }
     }
 
     record Scores(JdbcClient jdbc) {

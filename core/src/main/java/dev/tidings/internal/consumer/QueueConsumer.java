@@ -66,7 +66,7 @@ final class QueueConsumer {
                 subscription.queue(),
                 subscription.concurrency(),
                 message -> message.claim() != null,
-                batches == null ? this::handleInTurn : first -> handleWithOthers(first, batches),
+                batches == null || !batches.canShare() ? this::handleInTurn : first -> handleWithOthers(first, batches),
                 environment);
         this.order = DeliveryOrder.of(subscription, workers::submit, environment);
         this.fetching = new Fetching(subscription, broker, parts, this::receive, environment);
@@ -270,13 +270,21 @@ final class QueueConsumer {
     private void handleWithOthers(List<InboundMessage> messages, BatchRunner batches) {
         var first = messages.getFirst();
         var gates = parts.gates();
-        if (first.claim() == null && gates.pause().pass()) messages.addAll(workers.takeFresh(subscription.batch() - 1));
+        if (first.claim() == null && gates.pause().pass()) messages.addAll(workers.takeFresh(largestBatch() - 1));
         var left = new LinkedHashSet<>(messages);
-        if (messages.size() > 1 && gates.rate().pass(messages.size()) && mayBegin())
-            for (var handled : gates.isolation().amongOthers(() -> batches.run(messages, this::mayBegin)))
+        for (var group : batches.groupsOf(messages)) {
+            if (!gates.rate().pass(group.size()) || !mayBegin()) break;
+            for (var handled : gates.isolation().amongOthers(() -> batches.run(group, this::mayBegin)))
                 if (isSettled(handled)) left.remove(handled);
+        }
         for (var message : messages) if (!left.contains(message)) passTurn(message);
         handleEach(left);
+    }
+
+    /** A batch begins its messages at once, so it must not exceed the rate of a second. */
+    private int largestBatch() {
+        int perSecond = subscription.maxPerSecond();
+        return perSecond == 0 ? subscription.batch() : Math.min(perSecond, subscription.batch());
     }
 
     private boolean mayBegin() {

@@ -95,17 +95,15 @@ public final class QueueSubscription implements Subscription {
         return handlers.values().stream().anyMatch(Handling::takesLists);
     }
 
-    private boolean takesOnlyLists() {
-        return takesLists()
-                && patterns().isEmpty()
-                && handlers.values().stream().allMatch(Handling::takesLists);
+    private boolean takesSingleMessages() {
+        return !patterns().isEmpty() || !handlers.values().stream().allMatch(Handling::takesLists);
     }
 
     /** A batch may run a handler twice, so the application must ask for it. */
     void requireBatchesAreWanted() {
-        if (settings.batch() == 0 && takesLists() && !takesOnlyLists())
+        if (settings.batch() == 0 && takesLists() && takesSingleMessages())
             throw invalid("one handler takes a list, and another takes single messages. Give them a queue each. If all"
-                    + " change only the database, you can set batched for the whole queue instead.");
+                    + " change only the database, you can call batched(…) last, or set the queue's property batched.");
     }
 
     private boolean hasIntents() {
@@ -361,12 +359,14 @@ public final class QueueSubscription implements Subscription {
                 queue,
                 both.handlers,
                 patterns.and(queue, second.patterns),
-                settingsForMerge().and(second.settingsForMerge(), queue),
+                settingsBeside(second).and(second.settingsBeside(this), queue),
                 reach.and(second.reach, queue));
     }
 
-    private ConsumerSettings settingsForMerge() {
-        return takesOnlyLists() ? settings.batch(batch()) : settings;
+    /** The default batch limits a list only if it stands for a handler of single messages. */
+    private ConsumerSettings settingsBeside(QueueSubscription other) {
+        boolean allowsAll = settings.batch() == 0 && !takesSingleMessages() && (takesLists() || other.takesLists());
+        return allowsAll ? settings.batch(LARGEST_BATCH) : settings;
     }
 
     @Override

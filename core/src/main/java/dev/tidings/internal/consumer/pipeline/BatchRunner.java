@@ -79,19 +79,20 @@ public final class BatchRunner {
 
     private record Item(InboundMessage inbound, Content content, Message<?> message) {}
 
-    /**
-     * @param mayBegin asked before each transaction, because a stop or a pause can begin during an earlier one
-     * @return the messages that took effect
-     */
-    public List<InboundMessage> run(List<InboundMessage> messages, BooleanSupplier mayBegin) {
-        return switch (calls.interception().sharing()) {
-            case ALL -> runTogether(messages, mayBegin);
-            case SAME_CONTEXT ->
-                byContext(messages).stream()
-                        .flatMap(same -> runTogether(same, mayBegin).stream())
-                        .toList();
-            case NONE -> List.of();
-        };
+    /** Returns false if each message needs a transaction of its own. */
+    public boolean canShare() {
+        return calls.interception().sharing() != Interception.Sharing.NONE;
+    }
+
+    /** Returns the groups of messages that may share a transaction. The other messages must be handled alone. */
+    public List<List<InboundMessage>> groupsOf(List<InboundMessage> messages) {
+        var fresh = messages.stream().filter(each -> !each.redelivered()).toList();
+        if (fresh.size() < 2) return List.of();
+        var interception = calls.interception();
+        boolean needsOneContext = interception.sharing() == Interception.Sharing.SAME_CONTEXT
+                || (handlers.takeLists() && interception.surroundsHandlers());
+        if (!needsOneContext) return List.of(fresh);
+        return byContext(fresh).stream().filter(same -> same.size() > 1).toList();
     }
 
     /** Leaves out messages whose context cannot be read. They fail alone. */
@@ -122,9 +123,14 @@ public final class BatchRunner {
                 .received(message, inbound.incoming().properties());
     }
 
+    /**
+     * @param messages one of the {@linkplain #groupsOf groups}
+     * @param mayBegin asked before each transaction, because a stop or a pause can begin during an earlier one
+     * @return the messages that took effect
+     */
     @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not leave the others unsettled
-    private List<InboundMessage> runTogether(List<InboundMessage> messages, BooleanSupplier mayBegin) {
-        if (messages.size() < 2 || Thread.currentThread().isInterrupted()) return List.of();
+    public List<InboundMessage> run(List<InboundMessage> messages, BooleanSupplier mayBegin) {
+        if (Thread.currentThread().isInterrupted()) return List.of();
         var done = new ArrayList<InboundMessage>();
         try {
             commitAll(inOrderOfLocks(receiver.unseen(plain(messages), Item::message)), 2, done, mayBegin);
@@ -279,14 +285,10 @@ public final class BatchRunner {
             var item = items.get(first);
             int end = first + 1;
             if (handlers.ofList(item.message()) == null || !calls.interception().allowsLists()) return end;
-            while (end < items.size() && areAlike(item, items.get(end))) end++;
+            while (end < items.size() && handlers.of(items.get(end).message()).equals(handlers.of(item.message())))
+                end++;
             return end;
         }
-    }
-
-    private boolean areAlike(Item one, Item other) {
-        return handlers.of(one.message()).equals(handlers.of(other.message()))
-                && contextOf(one.message(), one.inbound()).equals(contextOf(other.message(), other.inbound()));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record

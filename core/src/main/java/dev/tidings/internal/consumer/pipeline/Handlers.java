@@ -65,6 +65,10 @@ public final class Handlers {
         return new Handlers(byType, bound, ofLists);
     }
 
+    boolean takeLists() {
+        return !ofLists.isEmpty();
+    }
+
     /** Returns null if the handler gets one message at a time. */
     @Nullable
     BatchHandler<?> ofList(Message<?> message) {

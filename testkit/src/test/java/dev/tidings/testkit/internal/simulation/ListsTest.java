@@ -95,13 +95,23 @@ class ListsTest {
         start(same -> same, builder -> builder.propagate("tenant"));
         for (int time = 1; time <= 4; time++)
             stage.publish(
-                    new BellPressed("door", time), PublishOptions.none().extension("tenant", time < 3 ? "a" : "b"));
+                    new BellPressed("door", time),
+                    PublishOptions.none().extension("tenant", time % 2 == 1 ? "a" : "b"));
         publish(0);
 
-        assertThat(lists).hasToString("[[0], [1, 2], [3, 4]]");
+        assertThat(lists).hasToString("[[0], [1, 3], [2, 4]]");
         assertThat(published.subList(1, 5))
                 .extracting(each -> each.extensions().get("tenant"))
                 .containsExactly("a", "a", "b", "b");
+    }
+
+    @Test
+    void a_list_has_no_more_messages_than_the_rate_allows_in_a_second() {
+        start(subscription -> subscription.maxPerSecond(5), builder -> {});
+
+        publish(60);
+
+        assertThat(lists).extracting(List::size).allMatch(size -> size <= 5);
     }
 
     @Test
@@ -151,6 +161,33 @@ class ListsTest {
         assertThatThrownBy(() -> start(subscription -> subscription.batched(9).and(single), builder -> {}))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("Give them a queue each");
+    }
+
+    @Test
+    void a_message_that_joins_no_batch_counts_once_against_the_rate() {
+        var tenants = new MessageInterceptor() {
+            @Override
+            public void handling(Message<?> message, Next next) throws Exception {
+                next.run();
+            }
+        };
+        start(
+                subscription -> subscription.maxPerSecond(5),
+                builder -> builder.propagate("tenant").interceptor(tenants));
+        for (int time = 1; time <= 50; time++)
+            stage.publish(new BellPressed("door", time), PublishOptions.none().extension("tenant", "t" + time));
+        stage.passes(ofSeconds(12));
+
+        assertThat(lists).hasSize(51);
+    }
+
+    @Test
+    void a_merge_with_mere_settings_keeps_the_limit_of_a_list() {
+        var settings = Subscription.of(Stage.QUEUE).ordered();
+        start(subscription -> subscription.batched(10).and(settings), builder -> {});
+        publish(20);
+
+        assertThat(lists).extracting(List::size).containsExactly(1, 10, 10);
     }
 
     private void start(UnaryOperator<Subscription> settings, Consumer<Tidings.Builder> further) {
