@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.amqp.rabbit.retry.RepublishMessageRecoverer;
 
 /** A subscription reads the bare JSON of other programs. */
+@Tag("faults")
 class BareMessagesTest {
 
     @EventType(value = "customer.created", exchange = "customers", routingKey = "created")

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages of one subject keep their order, whatever happens. */
+@Tag("faults")
 class OrderTest {
 
     private static final String QUEUE = "moves.queue";
@@ -230,7 +231,6 @@ class OrderTest {
     }
 
     @Test
-    @Tag("faults")
     void order_holds_for_many_subjects_with_failures() {
         var tries = new ConcurrentHashMap<String, Integer>();
         var tidings = start(Subscription.of(QUEUE).ordered().retry(SOON.attempts(5)), (message, tx) -> {

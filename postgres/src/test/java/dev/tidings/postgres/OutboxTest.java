@@ -19,10 +19,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Committed messages leave in the order of their subjects, whichever instance publishes them. */
+@Tag("faults")
 class OutboxTest {
 
     private static final String QUEUE = "moves.queue";

@@ -22,10 +22,12 @@ import dev.tidings.saga.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Steps that wait, on PostgreSQL. */
+@Tag("faults")
 class SagaWaitTest {
 
     @RegisterExtension

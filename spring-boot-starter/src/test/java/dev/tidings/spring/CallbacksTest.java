@@ -9,6 +9,7 @@ import dev.tidings.Publisher;
 import dev.tidings.Tidings;
 import dev.tidings.spring.Fleet.LogWritten;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -22,6 +23,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** {@code Tidings.inTransaction} in the callbacks and nested parts of Spring transactions. */
+@Tag("faults")
 class CallbacksTest {
 
     private static final PublishOptions IN_ORDER = PublishOptions.none().subject("Argo");

@@ -10,6 +10,7 @@ import dev.tidings.Tidings;
 import dev.tidings.spring.Fleet.LogWritten;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -21,6 +22,7 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** With {@code tidings.spring-events}, a declared event of Spring goes through the outbox. */
+@Tag("faults")
 class SpringEventsTest {
 
     @RegisterExtension

@@ -14,6 +14,7 @@ import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -29,6 +30,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** An application with two pools without auto-commit, none of them primary. Tidings uses one. */
+@Tag("faults")
 class TwoDatabasesTest {
 
     @RegisterExtension

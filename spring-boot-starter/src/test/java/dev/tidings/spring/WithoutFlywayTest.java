@@ -21,6 +21,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** How the store gets its tables in an application without Flyway. */
+@Tag("faults")
 class WithoutFlywayTest {
 
     private static final int FORMAT_2 = 14;
@@ -53,7 +54,6 @@ class WithoutFlywayTest {
         });
     }
 
-    @Tag("faults")
     @ParameterizedTest
     @ValueSource(ints = {0, FORMAT_2})
     void a_start_without_the_database_migrates_later_and_messages_use_up_no_attempt(int version) {
@@ -71,7 +71,6 @@ class WithoutFlywayTest {
     }
 
     @Test
-    @Tag("faults")
     @ExtendWith(OutputCaptureExtension.class)
     void a_late_migration_that_is_refused_logs_the_remedy_and_messages_wait_for_it(CapturedOutput log) {
         migrateTo(FORMAT_2);

@@ -21,12 +21,14 @@ import dev.tidings.testkit.memory.InMemoryStore;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.MapPropertySource;
 
 /** Runs the Spring code of docs/guide/broadcast.md and docs/guide/request-reply.md. */
+@Tag("faults")
 class CacheAndRequestGuideTest {
 
     @EventType("fare.changed")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.testkit.internal.simulation.Stage.Instance;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A normal stop does not count against the event that it interrupts (H47). */
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4, 5})
+@Tag("faults")
 class ProjectionStopsTest extends TwoProjections {
 
     private static final int RESTARTS = 8;

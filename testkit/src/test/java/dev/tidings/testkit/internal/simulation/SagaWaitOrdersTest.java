@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** All 720 orders of start, event, duplicate, timeout, cancellation and crash. {@link WaitLedger} has the rules. */
+@Tag("faults")
 class SagaWaitOrdersTest {
 
     private static final long SEED = Long.getLong("tidings.simulation.seed", 1);
