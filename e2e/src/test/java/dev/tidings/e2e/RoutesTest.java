@@ -69,6 +69,25 @@ class RoutesTest {
         }
     }
 
+    sealed interface ParcelEvent {}
+
+    @EventType(value = "parcel.sent", routingKey = "parcel.*")
+    record ParcelSent(String id) implements ParcelEvent {}
+
+    @Test
+    void the_keys_for_a_sealed_interface_bind_its_records() {
+        var tidings = applications.start(each -> each.subscribe(Subscription.of(QUEUE)
+                .concurrency(1)
+                .on(ParcelEvent.class, (message, tx) -> handled.add(message.data()))
+                .routingKeys(ParcelEvent.class, "parcel.eu")));
+
+        tidings.publisher().publish(new ParcelSent("6"), key("parcel.us"));
+        tidings.publisher().publish(new ParcelSent("7"), key("parcel.eu"));
+
+        await().until(() -> !handled.isEmpty());
+        assertThat(handled).containsExactly(new ParcelSent("7"));
+    }
+
     @Test
     void each_queue_gets_the_keys_that_it_binds() {
         var all = new CopyOnWriteArrayList<String>();

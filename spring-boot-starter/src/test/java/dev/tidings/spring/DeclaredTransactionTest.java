@@ -65,8 +65,11 @@ class DeclaredTransactionTest {
 
     @Test
     void only_an_exception_of_no_rollback_for_commits() {
-        assertThat(deadLettersOf(Lenient.class, List.of(new ShipLost("named"), new ShipLost("checked"))))
-                .hasSize(1);
+        assertThat(deadLettersOf(
+                        Lenient.class,
+                        List.of(new ShipLost("named"), new ShipLost("checked"), new ShipLost("excepted"))))
+                .hasSize(2)
+                .anyMatch(detail -> detail.contains("no number"));
 
         assertThat(database.berths()).containsExactly("named");
     }
@@ -137,11 +140,14 @@ class DeclaredTransactionTest {
         private final AtomicBoolean isFirst = new AtomicBoolean(true);
 
         @Subscribe(queue = "declared.queue")
-        @Transactional(noRollbackFor = {IllegalArgumentException.class, Exception.class})
+        @Transactional(
+                noRollbackFor = {IllegalArgumentException.class, Exception.class},
+                rollbackFor = NumberFormatException.class)
         void on(ShipLost lost, Transaction tx) throws Exception {
             if (lost.name().equals("named") && isFirst.getAndSet(false))
                 throw new IllegalArgumentException(new UnavailableException("no connection"));
             berth(tx, "'" + lost.name() + "'");
+            if (lost.name().equals("excepted")) throw new NumberFormatException("no number");
             throw lost.name().equals("named") ? new IllegalArgumentException() : new IOException();
         }
     }
