@@ -28,7 +28,7 @@ final class ClaimedRows {
 
     private static final Logger log = LoggerFactory.getLogger(Relay.class);
 
-    /** Confirmed rows stay this long at most, and a crash publishes them again. */
+    /** Confirmed rows stay in the outbox meanwhile, and a crash publishes them again. */
     private static final Duration GROWS_FOR = Duration.ofMillis(50);
 
     private final OutboxRecords records;

@@ -8,6 +8,8 @@ import dev.tidings.spi.PublishOutcome;
 import dev.tidings.testkit.internal.simulation.RelayStage.Sent;
 import dev.tidings.testkit.internal.simulation.Stage.BellPressed;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +85,21 @@ class GrowingBatchTest {
         stage.until(() -> relays.pending() == 0);
 
         assertThat(relays.sent()).extracting(Sent::what).containsExactly(FIRST, FIRST, SECOND);
+    }
+
+    @Test
+    void the_search_of_a_wide_gap_returns_no_row_of_the_batch_again() {
+        for (var bell : List.of(FIRST, SECOND)) { // the second gap widens the range beyond the first row
+            one.transacts(tx -> {
+                one.join(tx.connection()).publishAll(Collections.nCopies(600, new BellPressed("north", 0)));
+                one.waits(ofSeconds(60));
+            });
+            stage.passes(ofMillis(1));
+            commitEach(bell);
+        }
+        stage.passes(ofSeconds(1));
+
+        assertThat(relays.sent()).extracting(Sent::what).containsExactly(FIRST, SECOND);
     }
 
     /** The claim may have found another server, on which the ids belong to other rows. */
