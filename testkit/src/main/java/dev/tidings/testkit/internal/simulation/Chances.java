@@ -11,12 +11,16 @@ final class Chances implements Mishaps {
     /** Longer than the leases of lanes and claims. */
     private static final int LONGEST_PAUSE_MILLIS = 40_000;
 
+    private static final int MOST_CALLS_IN_A_STEP = 100_000;
+
     private final double crash;
     private final double outage;
     private final double pause;
     private boolean over;
     private int crashes;
     private int mishaps;
+    private long step;
+    private int callsInStep;
 
     /** Sets the probabilities at each port call: of a death, of no answer from the database, and of a pause. */
     Chances(double crash, double outage, double pause) {
@@ -45,6 +49,7 @@ final class Chances implements Mishaps {
 
     @Override
     public void before(SimulatedProcess process, Call call) throws SQLNonTransientConnectionException {
+        endIfSpinning(process, call);
         mayDie(process);
         mayPause(process);
         mayGetNoAnswer(process, call);
@@ -55,6 +60,15 @@ final class Chances implements Mishaps {
     public void after(SimulatedProcess process, Call call) throws SQLNonTransientConnectionException {
         mayDie(process);
         mayGetNoAnswer(process, call);
+    }
+
+    /** A thread that never waits would keep its step for ever, and no limit of the simulation would apply. */
+    private void endIfSpinning(SimulatedProcess process, Call call) {
+        callsInStep = process.world().steps() == step ? callsInStep + 1 : 1;
+        step = process.world().steps();
+        if (callsInStep < MOST_CALLS_IN_A_STEP) return;
+        process.world().fail(new IllegalStateException(process + " never waits; its last call is " + call));
+        process.die();
     }
 
     private boolean happens(SimulatedProcess process, double chance) {

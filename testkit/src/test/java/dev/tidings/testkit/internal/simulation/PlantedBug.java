@@ -12,6 +12,7 @@ import dev.tidings.spi.store.UnhandledMessages;
 import dev.tidings.testkit.ForwardingDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -212,7 +213,7 @@ enum PlantedBug implements Wiring {
         }
     },
 
-    /** H11: a relay keeps its lanes forever. */
+    /** H11: a relay keeps its lanes after their leases have ended. */
     A_LEASE_IS_NEVER_LOST {
         @Override
         public Lanes lanes(Lanes sound) {
@@ -234,6 +235,8 @@ enum PlantedBug implements Wiring {
                 @Override
                 public void release(String owner, java.util.Collection<Integer> lanes) throws java.sql.SQLException {
                     sound.release(owner, lanes);
+                    ever = new HashMap<>(ever);
+                    ever.keySet().removeAll(lanes);
                 }
 
                 @Override

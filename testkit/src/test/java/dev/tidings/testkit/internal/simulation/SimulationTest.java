@@ -1,7 +1,9 @@
 package dev.tidings.testkit.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,19 @@ class SimulationTest {
     void a_seed_determines_the_schedule() {
         for (long seed = 1; seed <= 20; seed++)
             assertThat(new DeliverySchedule(seed).run()).isEqualTo(new DeliverySchedule(seed).run());
+    }
+
+    @Test
+    void a_thread_that_never_waits_fails_the_simulation() {
+        var simulation = new Simulation(1);
+        var process = new SimulatedProcess(simulation, "a0", Duration.ZERO);
+        var port = PortCalls.of(Runnable.class, () -> {}, process, new Chances(0, 0, 0));
+        process.start("loop", () -> {
+            for (int i = 0; i < 1_000_000; i++) port.run();
+        });
+
+        assertThatThrownBy(() -> simulation.run(() -> false, 100, Duration.ofSeconds(1)))
+                .hasRootCauseMessage("a0 never waits; its last call is Runnable.run");
     }
 
     /** Rare schedules among ten million: an instance pauses with a handled message until all other work is done. */
