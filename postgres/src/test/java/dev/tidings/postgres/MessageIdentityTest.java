@@ -63,7 +63,9 @@ class MessageIdentityTest {
     }
 
     @Test
-    void a_generated_id_can_be_repeated_on_another_day_and_by_a_schedule() {
+    void a_generated_id_can_be_repeated_on_another_day_and_by_a_schedule() throws Exception {
+        // A lookup can miss a key that is just moving to its partition. The handler then runs, and rolls back.
+        world.execute("select {schema}.inbox_add_day(current_date + n) from generate_series(-1, 1) n");
         var tidings = start(moves);
         var again = PublishOptions.none().id(tidings.publisher().publish(CHAIR).id());
 
@@ -72,6 +74,27 @@ class MessageIdentityTest {
 
         assertThat(effectsWhenIdle()).isOne();
         assertThat(calls).hasValue(1);
+    }
+
+    @Test
+    void a_copy_has_no_effect_while_the_key_moves_to_a_new_partition() throws Exception {
+        var tidings = world.start(application ->
+                application.store(world.store().withFrozenPartitions()).subscribe(moves));
+        var original = tidings.publisher().publish(CHAIR);
+        assertThat(effectsWhenIdle()).isOne();
+
+        try (var maker = world.dataSource().getConnection();
+                var statement = maker.createStatement()) {
+            maker.setAutoCommit(false);
+            statement.execute("select %s.inbox_add_day('%s', 60000)".formatted(world.schema(), original.time()));
+            tidings.publisher().publish(CHAIR, X.id(original.id()).time(original.time()));
+            await().until(() -> world.count("select count(*) from pg_stat_activity where wait_event_type = 'Lock'"
+                            + " and query like '%{schema}.inbox_lookup%'")
+                    == 1);
+            maker.commit();
+        }
+
+        assertThat(effectsWhenIdle()).isOne();
     }
 
     @Test
