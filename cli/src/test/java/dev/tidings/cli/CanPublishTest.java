@@ -20,12 +20,14 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The announcements of subscribers decide whether a version can be published. */
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class CanPublishTest {
 
     @TempDir

@@ -7,10 +7,12 @@ import dev.tidings.postgres.Migrations;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class EventsCommandTest {
 
     private static UnhandledRows shop(Parts parts) throws SQLException {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No record leaves Kafka unread without a report. */
+@Tag("faults")
 class LostRecordsTest {
     private final OperatedQueue it = new OperatedQueue();
 
@@ -80,7 +81,6 @@ class LostRecordsTest {
         it.awaitTroubles();
     }
 
-    @Tag("faults")
     @Test
     void a_topic_that_is_deleted_and_created_again_is_reported_and_read_from_its_beginning() {
         it.consume();

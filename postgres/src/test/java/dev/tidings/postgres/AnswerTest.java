@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Participants of a saga: repeated answers, compensations, and external effects. */
+@Tag("faults")
 class AnswerTest {
 
     private static final String WAITING = "select count(*) from {schema}.unhandled";

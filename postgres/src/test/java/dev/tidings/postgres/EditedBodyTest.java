@@ -11,10 +11,12 @@ import dev.tidings.deadletter.DeadLetter;
 import java.sql.SQLException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A dead letter after a person has edited its body. */
+@Tag("faults")
 class EditedBodyTest {
 
     private static final String QUEUE = "moves.queue";

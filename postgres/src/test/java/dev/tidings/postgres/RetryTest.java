@@ -12,10 +12,12 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages whose handler fails. */
+@Tag("faults")
 class RetryTest {
 
     private static final String QUEUE = "moves.queue";

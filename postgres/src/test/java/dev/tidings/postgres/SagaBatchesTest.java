@@ -10,10 +10,12 @@ import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.Steps;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Replies that wait in the queue of a saga share transactions. */
+@Tag("faults")
 class SagaBatchesTest {
 
     private static final int ORDERS = 40;

@@ -26,10 +26,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Awaited events with a tenant, with personal data, and of an own class. */
+@Tag("faults")
 class SagaWaitDataTest {
 
     @RegisterExtension

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("faults")
 class TrendsTest {
 
     @RegisterExtension
@@ -68,7 +69,6 @@ class TrendsTest {
     }
 
     @Test
-    @Tag("faults")
     void a_running_instance_reports_the_age_of_a_message_that_its_handler_holds() {
         var mayEnd = new CountDownLatch(1);
         var tidings = world.start(builder ->

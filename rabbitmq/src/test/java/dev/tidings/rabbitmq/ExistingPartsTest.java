@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues and exchanges that another application has declared. */
 @Tag("rabbitmq")
+@Tag("faults")
 class ExistingPartsTest {
 
     private static final String SINGLE = "x-single-active-consumer";

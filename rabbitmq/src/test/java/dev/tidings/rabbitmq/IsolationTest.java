@@ -16,9 +16,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every suspect gets a verdict, even if its trial fails. */
+@Tag("faults")
 class IsolationTest {
 
     private final List<Publish> culprits = new CopyOnWriteArrayList<>();

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.cli.Operator;
 import dev.tidings.cli.Parts;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Parts.Extension.class)
+@Tag("faults")
 class DoctorCommandTest {
 
     private static final String NOWHERE = "amqp://guest:geheim@127.0.0.1:9";

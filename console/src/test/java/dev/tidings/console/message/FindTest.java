@@ -21,10 +21,12 @@ import java.util.Locale;
 import java.util.Map;
 import org.jsoup.nodes.Document;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
+@Tag("faults")
 class FindTest {
 
     private static final String ADA = "{\"email\": \"Ada@example.org\"}";

@@ -13,10 +13,12 @@ import dev.tidings.console.TestConsole;
 import dev.tidings.saga.Saga;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TestConsole.Extension.class)
+@Tag("faults")
 class WaitPagesTest {
 
     @EventType("order.placed")
