@@ -27,7 +27,7 @@ class ReleasedTablesTest {
     final Harbour harbour = new Harbour();
 
     @ParameterizedTest
-    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e"})
+    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e", "6f414867"})
     void startup_upgrades_the_tables_of_a_release(String release) throws IOException {
         restore(release);
 
@@ -90,7 +90,8 @@ class ReleasedTablesTest {
         database.under(harbour.application(), 4)
                 .run(context -> assertThat(context).hasNotFailed());
 
-        assertThat(database.count("select count(distinct saga) from tidings.saga_step"))
+        assertThat(database.count("select count(distinct saga) from tidings.saga_step"
+                        + " where saga in (select id from tidings.saga where name = 'order')"))
                 .isEqualTo(8);
         assertThat(database.count("select tidings.store_version()")).isEqualTo(Migrations.latest());
     }

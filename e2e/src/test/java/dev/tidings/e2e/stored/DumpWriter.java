@@ -42,6 +42,7 @@ final class DumpWriter {
         writer.createTables();
         writer.writeEvents(Path.of(arguments[1]));
         writer.writeOperations();
+        writer.writeWaits();
         writer.writeMessages();
     }
 
@@ -94,6 +95,19 @@ final class DumpWriter {
         PostgresStore.of(sql.dataSource()).troubles().note("killed", List.of(trouble), Depot.SOON);
     }
 
+    private void writeWaits() {
+        try (var tidings =
+                application(InMemoryBroker.create()).saga(Customs.saga()).build()) {
+            tidings.start();
+            tidings.inTransaction(Customs::begin);
+            awaitRows(6, "tidings.saga_event");
+            awaitRows(2, "tidings.saga_wait where is_open and step = 'inspection'");
+            awaitRows(1, "tidings.saga_wait where is_open and step = 'duty'");
+            awaitRows(1, "tidings.saga_wait where is_open and step = 'opening'");
+            awaitRows(0, "tidings.outbox");
+        }
+    }
+
     private void writeMessages() throws Exception {
         var broker = InMemoryBroker.create();
         try (var tidings = application(broker)
@@ -141,7 +155,7 @@ final class DumpWriter {
         tidings.deadLetters().discard(UnhandledFilter.ALL.subject("discarded"), "not needed");
         cancel("cancelled");
         awaitRows(6, "tidings.saga where status = upper(key)");
-        awaitRows(4, "tidings.saga where progress::text like '%REPLY%'");
+        awaitRows(4, "tidings.saga where name = 'order' and progress::text like '%REPLY%'");
     }
 
     /** One for each kind of the inbox's partitions. */

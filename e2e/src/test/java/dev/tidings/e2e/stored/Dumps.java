@@ -1,11 +1,14 @@
 package dev.tidings.e2e.stored;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.zip.GZIPInputStream;
 
 /** A PostgreSQL server that holds the dump of one release at a time. */
 final class Dumps implements AutoCloseable {
@@ -13,6 +16,7 @@ final class Dumps implements AutoCloseable {
     static final String FORMAT_1 = "5072611";
     static final String FORMAT_2 = "9e1fd961";
     static final String FORMAT_3 = "afad1c8e";
+    static final String FORMAT_4 = "6f414867";
 
     private final EmbeddedDatabase server;
 
@@ -33,7 +37,7 @@ final class Dumps implements AutoCloseable {
 
     Sql empty() throws SQLException {
         var sql = Sql.at(jdbcUrl());
-        sql.run("drop schema if exists tidings cascade; drop table if exists public.effect");
+        sql.run("drop schema if exists tidings, tidings_broker cascade; drop table if exists public.effect");
         return sql;
     }
 
@@ -41,6 +45,12 @@ final class Dumps implements AutoCloseable {
         var sql = empty();
         sql.run(Files.readString(file(release, "store.sql")));
         return sql;
+    }
+
+    void restoreCompressed(Path dump) throws SQLException, IOException {
+        try (var script = new GZIPInputStream(Files.newInputStream(dump))) {
+            empty().run(new String(script.readAllBytes(), UTF_8));
+        }
     }
 
     @Override

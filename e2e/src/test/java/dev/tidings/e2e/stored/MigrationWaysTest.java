@@ -3,6 +3,7 @@ package dev.tidings.e2e.stored;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_1;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_2;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_3;
+import static dev.tidings.e2e.stored.Dumps.FORMAT_4;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,7 +61,7 @@ class MigrationWaysTest {
     @ParameterizedTest
     @EnumSource
     void upgraded_tables_equal_new_ones_and_each_other_way_accepts_them(Way first) throws Exception {
-        for (var release : List.of(FORMAT_1, FORMAT_2, FORMAT_3)) {
+        for (var release : List.of(FORMAT_1, FORMAT_2, FORMAT_3, FORMAT_4)) {
             var sql = dumps.restore(release);
 
             first.upgrade(sql);

@@ -3,6 +3,7 @@ package dev.tidings.e2e.stored;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_1;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_2;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_3;
+import static dev.tidings.e2e.stored.Dumps.FORMAT_4;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -40,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedDataTest {
 
     /** Selects the effects on each subject, in their order. */
-    private static final String EFFECTS = """
+    static final String EFFECTS = """
         select split_part(what, ' ', 1) || ': ' || string_agg(split_part(what, ' ', 2), ' ' order by at)
           from public.effect group by split_part(what, ' ', 1)""";
 
@@ -80,6 +81,19 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("upgrades")
+    @org.junit.jupiter.api.Tag("release-versions")
+    void each_way_upgrades_the_work_of_older_releases(String release, Way way) throws Exception {
+        all_waiting_work_takes_effect_once_and_in_order(release, way);
+    }
+
+    static Stream<Arguments> eachReleaseAndEachWay() {
+        return Stream.concat(
+                Stream.of(FORMAT_1, FORMAT_2, FORMAT_3).map(release -> Arguments.of(release, Way.MIGRATE)),
+                Stream.of(Way.values()).map(way -> Arguments.of(FORMAT_4, way)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("eachReleaseAndEachWay")
     void all_waiting_work_takes_effect_once_and_in_order(String release, Way way) throws Exception {
         var sql = upgraded(release, way);
 
@@ -92,8 +106,9 @@ class ReleasedDataTest {
         }
 
         assertThat(sql.texts(EFFECTS)).containsAll(EACH_ONCE).noneMatch(effect -> effect.matches("(far|discarded):.*"));
-        assertThat(sql.texts(
-                        "select status || ': ' || string_agg(key, ' ' order by key) from tidings.saga group by status"))
+        assertThat(
+                        sql.texts(
+                                "select status || ': ' || string_agg(key, ' ' order by key) from tidings.saga where name = 'order' group by status"))
                 .containsExactlyInAnyOrder(
                         "COMPLETED: completed overdue running",
                         "COMPENSATED: compensated compensating stuck",
@@ -101,7 +116,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_3})
+    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4})
     void streams_and_projections_continue(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
 
@@ -118,7 +133,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_3})
+    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4})
     void tags_snapshots_and_personal_data_read_back(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
 
@@ -139,7 +154,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_3})
+    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4})
     void contract_files_still_describe_their_records(String release) {
         var contracts = ContractFolder.at(Dumps.file(release, "contracts"));
 
@@ -149,8 +164,27 @@ class ReleasedDataTest {
     }
 
     @Test
-    void a_bulk_job_missed_ticks_and_messages_with_a_context_continue() throws Exception {
-        var sql = upgraded(FORMAT_3, Way.MIGRATE);
+    void waiting_sagas_continue_at_their_event_or_their_time() throws Exception {
+        var sql = upgraded(FORMAT_4, Way.MIGRATE);
+        var sagas = "select key || ' ' || status from tidings.saga where name = 'customs'";
+
+        try (var tidings = application().build()) {
+            tidings.start();
+            await().untilAsserted(() -> assertThat(sql.texts(sagas))
+                    .containsExactlyInAnyOrder(
+                            "expiring COMPENSATED", "sleeping COMPLETED", "uninspected RUNNING", "unpaid RUNNING"));
+
+            tidings.inTransaction(Customs::finish);
+
+            await().untilAsserted(() -> assertThat(sql.texts(sagas))
+                    .contains("uninspected COMPLETED", "unpaid COMPLETED", "undeclared COMPLETED"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FORMAT_3, FORMAT_4})
+    void a_bulk_job_missed_ticks_and_messages_with_a_context_continue(String release) throws Exception {
+        var sql = upgraded(release, Way.MIGRATE);
         // The dump grows older than the retention of these rows.
         sql.run("update tidings.operator_job set moved_at = now(); update tidings.operator_audit set at = now()");
         var service = new Service("depot", pool, "tidings");
@@ -179,7 +213,7 @@ class ReleasedDataTest {
     }
 
     private Tidings.Builder application() {
-        return new Depot(false).on(pool, broker.connect());
+        return new Depot(false).on(pool, broker.connect()).saga(Customs.saga());
     }
 
     private static void actAsOperator(Tidings tidings) {
@@ -197,7 +231,7 @@ class ReleasedDataTest {
     }
 
     private boolean isIdle(Sql sql) throws SQLException {
-        return sql.count("tidings.saga where status in ('RUNNING', 'COMPENSATING', 'STUCK')") == 0
+        return sql.count("tidings.saga where name = 'order' and status in ('RUNNING', 'COMPENSATING', 'STUCK')") == 0
                 && sql.count("tidings.outbox") == 0
                 && broker.queues().stream().allMatch(queue -> broker.waiting(queue) + broker.unsettled(queue) == 0)
                 && sql.count("tidings.unhandled where state <> 'DISCARDED' and queue <> '" + Scales.QUEUE + "'") == 0;

@@ -66,6 +66,12 @@ class RehearsalTest {
     @Test
     @Tag("release-versions")
     void an_upgrade_may_skip_a_release() throws Exception {
+        upgradeAndRollBack(Release.THIRD);
+    }
+
+    @Test
+    @Tag("release-versions")
+    void an_upgrade_may_skip_two_releases() throws Exception {
         upgradeAndRollBack(Release.SECOND);
     }
 

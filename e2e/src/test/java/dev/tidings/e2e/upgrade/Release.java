@@ -38,8 +38,10 @@ record Release(String name, String commit, List<String> modules) {
     /** Runs on the same tables as the current code. */
     static final Release SECOND = new Release("preview-2", "9e1fd961", OF_A_SERVICE);
 
+    static final Release THIRD = new Release("preview-3", "afad1c8e", OF_A_SERVICE);
+
     /** The newest release. It runs on the same tables too. */
-    static final Release PREVIOUS = new Release("preview-3", "afad1c8e", OF_A_SERVICE);
+    static final Release PREVIOUS = new Release("preview-4", "6f414867", OF_A_SERVICE);
 
     /** Builds the release unless it is built. Without its commit, skips the test or, if releases are required, fails. */
     void build() throws IOException, InterruptedException {
@@ -49,7 +51,7 @@ record Release(String name, String commit, List<String> modules) {
             var built = directory().resolve("built-" + String.join("-", modules));
             if (Files.exists(built)) return;
             var log = BUILDS.resolve(name + ".log");
-            unpack(log);
+            unpack(directory(), log);
             // The first release has no property that turns Error Prone off.
             var pom = directory().resolve("pom.xml");
             Files.writeString(pom, Files.readString(pom).replaceAll("-Xplugin:ErrorProne[^<]*", "-proc:none"));
@@ -70,8 +72,8 @@ record Release(String name, String commit, List<String> modules) {
         }
     }
 
-    private void unpack(Path log) throws IOException, InterruptedException {
-        var archive = Tools.emptied(directory()).resolve("source.zip");
+    void unpack(Path directory, Path log) throws IOException, InterruptedException {
+        var archive = Tools.emptied(directory).resolve("source.zip");
         if (!Tools.succeeds(Tools.ROOT, log, List.of("git", "archive", "--output=" + archive, commit))) {
             var problem =
                     "Cannot read the release %s from the git history (%s). Use a full clone, or run: git fetch --unshallow"
@@ -82,7 +84,7 @@ record Release(String name, String commit, List<String> modules) {
         }
         try (var zip = FileSystems.newFileSystem(archive)) {
             for (var file : Tools.files(zip.getPath("/"), "")) {
-                var copy = Path.of(directory().toString(), file.toString());
+                var copy = Path.of(directory.toString(), file.toString());
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);
             }

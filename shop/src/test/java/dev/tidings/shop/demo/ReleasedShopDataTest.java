@@ -40,13 +40,13 @@ class ReleasedShopDataTest {
             "doomed", "REJECTED");
 
     @Test
-    void the_shop_opens_the_oldest_data(@TempDir Path directory) throws Exception {
-        the_shop_shows_the_data_of_a_release_and_ends_its_orders("5072611", directory);
+    void the_shop_opens_the_newest_data(@TempDir Path directory) throws Exception {
+        the_shop_shows_the_data_of_a_release_and_ends_its_orders("6f414867", directory);
     }
 
     @ParameterizedTest
     @Tag("release-versions")
-    @ValueSource(strings = {"9e1fd961", "afad1c8e"})
+    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e"})
     void the_shop_shows_the_data_of_a_release_and_ends_its_orders(String release, @TempDir Path directory)
             throws Exception {
         var files = Path.of("..", "compatibility", release);
@@ -66,7 +66,14 @@ class ReleasedShopDataTest {
             resume(demo, orders.get("stuck"));
             for (var end : ENDS.entrySet()) assertEnds(demo, end.getKey(), orders.get(end.getKey()), end.getValue());
             assertEachTookEffectOnce(demo, orders.get("stuck").get("customerId").asString());
+            if (orders.has("large")) assertEndsAfterItsReview(demo, orders.get("large"));
         }
+    }
+
+    private static void assertEndsAfterItsReview(Demo demo, JsonNode order) throws Exception {
+        assertThat(now(demo, order)).isEqualTo(order);
+        Http.post(demo.http(Part.ORDERS, "/orders/" + order.get("id").asString() + "/review"), "{\"approved\":true}");
+        assertEnds(demo, "large", order, "CONFIRMED");
     }
 
     private static void restore(Path dump, DemoSettings settings) throws Exception {
