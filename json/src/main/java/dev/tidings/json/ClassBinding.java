@@ -1,5 +1,7 @@
 package dev.tidings.json;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Message;
@@ -8,6 +10,9 @@ import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageTypes;
 import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Modifier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
@@ -15,13 +20,20 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 
-/** The binding of event classes. The application's mapper decides their JSON; this class keeps the limits. Thread-safe. */
+/**
+ * The binding of event classes. The application's mapper decides their JSON; this class keeps the limits, and notices
+ * lost values. Thread-safe.
+ */
 final class ClassBinding {
+
+    private static final Logger log = LoggerFactory.getLogger(CloudEventsJson.class);
 
     private final MessageTypes types;
     private final EventMapper mapper;
     private final JsonFactory factory;
     private final Limits limits;
+    private final LostValues lost;
+    private final ClassReadBack readBack;
 
     /** @param strict creates the parsers for records */
     ClassBinding(MessageTypes types, EventMapper mapper, JsonFactory strict, Limits limits) {
@@ -32,6 +44,8 @@ final class ClassBinding {
                 .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .build();
         this.limits = limits;
+        this.lost = new LostValues(mapper, factory);
+        this.readBack = new ClassReadBack(mapper, lost);
     }
 
     boolean maps(String type) {
@@ -63,6 +77,11 @@ final class ClassBinding {
                         + Refusals.unreadable(e, parser, limits).getMessage());
             }
         }
+        var fault = readBack.faultOf(
+                message.data(),
+                body,
+                requireNonNull(types.named(message.type())).javaClass());
+        if (fault != null) throw new IllegalArgumentException(message.type() + ": " + fault);
         return body;
     }
 
@@ -78,16 +97,37 @@ final class ClassBinding {
                     Reason.INVALID_DATA, "the data does not fit " + type.getSimpleName() + ": " + described(e));
         }
         if (event == null) throw new InvalidMessageException(Reason.INVALID_DATA, place + " is null");
+        var loss = lost.in(event, json);
+        if (loss != null) throw new InvalidMessageException(Reason.INVALID_DATA, loss);
         return type.cast(event);
     }
 
     /** Jackson reports a class without a usable constructor only when it reads an object. */
     void requireReadable(Class<?> type) {
+        readBack.markHandled(type);
+        if (isOnlyParent(type)) return;
         try {
             mapper.reader().read(new byte[] {'{', '}'}, type);
         } catch (Exception e) {
             if (isFaultOfClass(e)) throw unreadable(type, e);
         }
+    }
+
+    private boolean isOnlyParent(Class<?> type) {
+        return Modifier.isAbstract(type.getModifiers())
+                && types.all().stream()
+                        .anyMatch(each -> each.javaClass() != type && type.isAssignableFrom(each.javaClass()));
+    }
+
+    /** Does not refuse, because services that all ignore an annotation understand each other. */
+    void reportIgnoredAnnotations() {
+        types.all().stream()
+                .flatMap(type -> IgnoredAnnotations.in(type.javaClass(), mapper).stream())
+                .distinct()
+                .forEach(ignored -> log.warn(
+                        "{}; a service on the other Jackson has other JSON for this class. If there is none, remove the"
+                                + " annotation. Otherwise let the queues run empty, and then use that Jackson as the EventMapper",
+                        ignored));
     }
 
     /** Keeps the text of each number, so that only the application's mapper rounds it. */

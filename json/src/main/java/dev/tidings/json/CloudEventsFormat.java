@@ -208,6 +208,8 @@ final class CloudEventsFormat implements MessageFormat {
     @Override
     public void requireWritable(MessageTypes types) {
         types.all().forEach(type -> binding.requireWritable(type.dataClass()));
+        var classes = messages.classes();
+        if (classes != null) classes.reportIgnoredAnnotations();
     }
 
     @Override

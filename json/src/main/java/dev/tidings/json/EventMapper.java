@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts the objects of each {@link dev.tidings.EventClass} to JSON in UTF-8, and back. Any library fits:
  * {@code new EventMapper(mapper::writeValueAsBytes, mapper::readValue)} with Jackson 2 or 3. Both functions must be
- * thread-safe.
+ * thread-safe. To find lost values, Tidings also calls them with parts and variations of the first events, and ignores
+ * their exceptions.
  *
  * @see CloudEventsJson#withEventMapper
  */

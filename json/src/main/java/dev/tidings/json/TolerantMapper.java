@@ -4,10 +4,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.internal.records.ClassGraph;
 import dev.tidings.internal.records.KotlinMetadata;
 import dev.tidings.spi.MessageTypes;
-import java.lang.reflect.AnnotatedElement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.MapperFeature;
@@ -16,9 +13,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The mapper for event classes if the application names none. It accepts what Spring AMQP's converters write. */
 final class TolerantMapper {
-
-    private static final String JACKSON_2 = "com.fasterxml.jackson.databind.annotation.";
-    private static final String JACKSON_3 = "tools.jackson.databind.annotation.";
 
     private TolerantMapper() {}
 
@@ -55,19 +49,9 @@ final class TolerantMapper {
     }
 
     private static void refuseJackson2(Class<?> type) {
-        var elements = new ArrayList<AnnotatedElement>(List.of(type));
-        elements.addAll(List.of(type.getDeclaredFields()));
-        elements.addAll(List.of(type.getDeclaredMethods()));
-        for (var constructor : type.getDeclaredConstructors()) elements.addAll(List.of(constructor.getParameters()));
-        for (var element : elements) {
-            var names = Stream.of(element.getAnnotations())
-                    .map(each -> each.annotationType().getName())
-                    .toList();
-            for (var name : names)
-                if (name.startsWith(JACKSON_2) && !names.contains(name.replace(JACKSON_2, JACKSON_3)))
-                    throw new ConfigurationException(
-                            type.getName() + " has @" + name + ", which Jackson 3 ignores."
-                                    + " Pass your mapper to CloudEventsJson.withEventMapper; in Spring, define an EventMapper bean.");
-        }
+        var ignored = IgnoredAnnotations.BY_JACKSON_3.firstIn(type);
+        if (ignored != null)
+            throw new ConfigurationException(ignored
+                    + ". Pass your mapper to CloudEventsJson.withEventMapper; in Spring, define an EventMapper bean.");
     }
 }

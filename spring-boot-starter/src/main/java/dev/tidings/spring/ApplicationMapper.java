@@ -15,6 +15,9 @@ import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the Jackson mapper that has converted the application's messages so far: that of its converter for Spring AMQP,
@@ -118,8 +121,23 @@ final class ApplicationMapper {
                 "event classes use the mapper of {}: {}",
                 owner,
                 mapper.getClass().getName());
+        if (mapper.getClass() == JsonMapper.class) return settingFinalFields((JsonMapper) mapper);
         return new EventMapper(
                 event -> (byte[]) call(write, mapper, event), (json, type) -> call(read, mapper, json, type));
+    }
+
+    /** Jackson 2 sets a final field that has a getter. Jackson 3 skips its value by default, without an error. */
+    private static EventMapper settingFinalFields(JsonMapper mapper) {
+        var setting = mapper.rebuild()
+                .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+                .build();
+        return new EventMapper(mapper::writeValueAsBytes, (json, type) -> {
+            try {
+                return setting.readValue(json, type);
+            } catch (JacksonException e) { // a constructor may compute a final field that Jackson cannot read
+                return mapper.readValue(json, type);
+            }
+        });
     }
 
     private static Object call(Method method, Object mapper, Object... arguments) throws Exception {
