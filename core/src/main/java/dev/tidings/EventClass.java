@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * the name of the object's class in the header {@code __TypeId__}, as Spring AMQP expects.
  *
  * <p>A declaration also covers subclasses without one of their own. Subscribers read them as the declared class, which
- * therefore needs {@code JsonTypeInfo}. The event store and {@link Personal} need annotated records.
+ * therefore needs {@code JsonTypeInfo}. A subclass with its own declaration is read as itself, and also reaches the
+ * handlers of its parents. The event store and {@link Personal} need annotated records.
  */
 public final class EventClass<T> {
 

@@ -32,7 +32,8 @@ public interface Subscription {
      * Adds a handler for a type of message.
      *
      * @param type a record with {@link dev.tidings.EventType}, the class of an {@link EventClass}, or a sealed interface
-     *     of such types, which all go to this handler
+     *     of such types, which all go to this handler. An event class, or an interface or abstract class above one, also
+     *     covers the events below it that this application declares. On one queue, only the nearest handler runs
      * @throws ConfigurationException if the type already has a handler here
      */
     <T> Subscription on(Class<T> type, MessageHandler<? super T> handler);
@@ -55,7 +56,7 @@ public interface Subscription {
      * messages have {@linkplain PublishOptions#routingKey(String) different keys}. Tidings never removes an earlier
      * binding from the broker.
      *
-     * @param type has a handler here
+     * @param type has a handler here. The keys also select among the subclasses that this handler gets
      * @param keys each must be able to match the type's pattern, as {@code order.eu} matches {@code order.*}
      */
     default Subscription routingKeys(Class<?> type, String... keys) {

@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.ReplyType;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -66,7 +67,10 @@ public final class MessageTypes {
         return new MessageTypes(types.values(), types, placeholders);
     }
 
-    /** Returns the types of other classes as {@link #of(Collection)} does, with the {@linkplain #declaring declarations} of these. */
+    /**
+     * Returns the types of other classes as {@link #of(Collection)} does, with the {@linkplain #declaring declarations} of
+     * these. An interface or an abstract class without a declaration stands for the event classes below it.
+     */
     public MessageTypes resolve(Collection<? extends Class<?>> classes) {
         return new MessageTypes(classes.stream().flatMap(this::below).toList(), eventClasses, placeholders);
     }
@@ -77,6 +81,12 @@ public final class MessageTypes {
         if (root.isSealed()
                 && (root.isInterface() || eventClasses.keySet().stream().anyMatch(root::isAssignableFrom)))
             return Stream.of(root.getPermittedSubclasses()).flatMap(this::below);
+        var subclasses = eventClasses.values().stream()
+                .filter(each -> root.isAssignableFrom(each.javaClass()))
+                .toList();
+        if (!subclasses.isEmpty()
+                && Modifier.isAbstract(root.getModifiers())
+                && !root.getName().startsWith("java.")) return subclasses.stream();
         return Stream.of(TypeDeclaration.read(root, placeholders));
     }
 

@@ -2,6 +2,7 @@ package dev.tidings.spring;
 
 import static java.util.Comparator.comparing;
 
+import dev.tidings.internal.consumer.Subtypes;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageType.Kind;
 import dev.tidings.spi.MessageTypes;
@@ -34,7 +35,7 @@ final class ApplicationMessages {
         for (var type : eventClasses.all()) all.add(type.javaClass());
         this.types = eventClasses.resolve(all);
         var answers = new HashSet<String>();
-        for (var type : types.resolve(handled).all()) {
+        for (var type : Subtypes.including(types, handled).all()) {
             received.add(type.name());
             if (type.kind() == Kind.COMMAND)
                 for (var answer : MessageTypes.of(MessageTypes.repliesTo(type.dataClass()))

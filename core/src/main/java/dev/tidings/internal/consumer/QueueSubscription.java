@@ -27,6 +27,7 @@ import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
 import java.time.Duration;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -170,9 +171,30 @@ public final class QueueSubscription implements Subscription {
         return with(settings.bare(BareRules.tolerating(type)));
     }
 
-    /** Returns the subscription with the event classes and the placeholders of its application. */
+    /**
+     * Returns the subscription with the event classes and the placeholders of its application. Each of the
+     * {@link Subtypes} gets the handler and the settings of its nearest parent.
+     */
     public QueueSubscription resolvedBy(MessageTypes known) {
-        return with(new TypeBindings(known, reach.bindings().chosen()));
+        var resolved = with(new TypeBindings(known, reach.bindings().chosen()));
+        var subtypes = new Subtypes(known, handlers.keySet());
+        for (var type : subtypes.all())
+            if (!goesElsewhere(type)) resolved = resolved.inheriting(type, subtypes.handledAs(type, queue));
+        return resolved;
+    }
+
+    /** Returns whether a type goes straight to another queue, or to a handler for a pattern. */
+    private boolean goesElsewhere(MessageType type) {
+        if (!type.isBound() && (isBroadcast() || !new KeyPattern(type.routingKey()).matches(queue))) return true;
+        return patterns().stream().anyMatch(each -> each.matches(type.exchange(), type.routingKey(), type.name()));
+    }
+
+    private QueueSubscription inheriting(MessageType type, Class<?> parent) {
+        var bindings = reach.bindings().inheriting(type, parent);
+        if (bindings == null) return this;
+        return with(type.javaClass(), requireNonNull(handlers.get(parent)))
+                .with(bindings)
+                .with(settings.bare(bareRules().inheriting(type.javaClass(), parent)));
     }
 
     private QueueSubscription with(TypeBindings bindings) {
@@ -390,7 +412,9 @@ public final class QueueSubscription implements Subscription {
     /** Returns the handlers by the type for which they were added. */
     Map<Class<?>, Handling> handlings() {
         var replying = new LinkedHashMap<Class<?>, Handling>();
-        handlers.forEach((type, handling) -> replying.put(type, handling.replyingTo(reach.replies())));
+        var shared = new IdentityHashMap<Handling, Handling>(); // by a parent and its subtypes
+        handlers.forEach((type, handling) ->
+                replying.put(type, shared.computeIfAbsent(handling, each -> each.replyingTo(reach.replies()))));
         return replying;
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,17 @@ record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen) {
                 keys,
                 (some, others) -> Stream.concat(some.stream(), others.stream()).toList()));
         return new TypeBindings(known, Map.copyOf(both));
+    }
+
+    /** Applies the keys for a parent to its subtype. Returns null if they select none of its messages. */
+    @Nullable
+    TypeBindings inheriting(MessageType type, Class<?> parent) {
+        var keys = chosen.getOrDefault(parent, List.of());
+        if (keys.isEmpty() || !type.isBound() || !chosenFor(type).isEmpty()) return this;
+        var declared = new KeyPattern(type.routingKey());
+        var fitting = keys.stream().filter(declared::overlaps).toList();
+        if (fitting.isEmpty()) return null;
+        return declared.hasWildcard() ? and(Map.of(type.javaClass(), fitting)) : this;
     }
 
     /** Returns none for a type that goes straight to a queue. */

@@ -8,6 +8,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.consumer.Subtypes;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.saga.WaitSignal.Spread;
 import dev.tidings.internal.saga.WaitSignal.TimeIsUp;
@@ -49,8 +50,9 @@ final class AwaitedEvents {
         this.name = processes.getLast().saga().name();
         this.turns = new EventTurns(processes, parts.store());
         this.versions = processes.stream().map(SagaProcess::waits).toList();
-        this.events = parts.types()
-                .resolve(processes.stream()
+        this.events = Subtypes.including(
+                parts.types(),
+                processes.stream()
                         .flatMap(each -> each.saga().awaited().stream())
                         .toList());
 

@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
+import dev.tidings.internal.consumer.Subtypes;
 import dev.tidings.internal.saga.Node.WaitStep;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.Sagas;
@@ -62,7 +63,7 @@ final class VersionWaits {
         this.saga = saga;
         this.parts = parts;
         this.times = new WaitTimes(saga);
-        this.events = parts.types().resolve(saga.awaited());
+        this.events = Subtypes.including(parts.types(), saga.awaited());
         for (var step : saga.waitSteps()) declared.put(step.name(), declare(step));
     }
 
@@ -72,7 +73,7 @@ final class VersionWaits {
         if (extension != null && !parts.contexts().propagation().has(extension))
             throw new ConfigurationException(where + " waits within " + extension
                     + ", but the application does not propagate that extension. Propagate it.");
-        var types = parts.types().resolve(step.options().events()).all();
+        var types = Subtypes.including(parts.types(), step.options().events()).all();
         for (var type : types)
             if (type.kind() != MessageType.Kind.EVENT || !type.isBound())
                 throw new ConfigurationException(where + " waits for " + type.name()

@@ -69,7 +69,7 @@ public final class BareMessages {
         this.id = rules.id() == null ? null : Lookup.of(rules.id());
         this.subject = rules.subject() == null ? null : Lookup.of(rules.subject());
         this.sources = rules.sourcesByName(handled);
-        this.types = new BareTypes(subscription.queue(), this.type, handled);
+        this.types = new BareTypes(subscription.queue(), this.type, handled, rules.inherited());
         this.format = format;
         this.environment = environment;
         for (var lookup : Arrays.asList(this.type, id, subject))

@@ -9,9 +9,11 @@ import dev.tidings.spi.MessageTypes;
 import java.net.URI;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources by the class of a type, the latest last; {@code Object} for all others
  * @param isAlways whether attributes in headers are ignored
  * @param isTolerant whether bare messages may lack the id and the subject that the subscription needs
+ * @param inherited the classes that have only the handler of a parent
  */
 public record BareRules(
         @Nullable Place type,
@@ -27,9 +30,10 @@ public record BareRules(
         @Nullable Place subject,
         Map<Class<?>, URI> sources,
         boolean isAlways,
-        boolean isTolerant) {
+        boolean isTolerant,
+        Set<Class<?>> inherited) {
 
-    public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false, false);
+    public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false, false, Set.of());
 
     static final String ANY_TYPE = "";
 
@@ -38,19 +42,19 @@ public record BareRules(
     }
 
     public static BareRules tolerating(Place type) {
-        return new BareRules(type, null, null, Map.of(), false, true);
+        return new BareRules(type, null, null, Map.of(), false, true, Set.of());
     }
 
     public BareRules type(Place place) {
-        return new BareRules(requireNonNull(place, "place"), id, subject, sources, isAlways, isTolerant);
+        return new BareRules(requireNonNull(place, "place"), id, subject, sources, isAlways, isTolerant, inherited);
     }
 
     public BareRules id(Place place) {
-        return new BareRules(type, requireNonNull(place, "place"), subject, sources, isAlways, isTolerant);
+        return new BareRules(type, requireNonNull(place, "place"), subject, sources, isAlways, isTolerant, inherited);
     }
 
     public BareRules subject(Place place) {
-        return new BareRules(type, id, requireNonNull(place, "place"), sources, isAlways, isTolerant);
+        return new BareRules(type, id, requireNonNull(place, "place"), sources, isAlways, isTolerant, inherited);
     }
 
     public BareRules source(URI source, Class<?>... types) {
@@ -59,11 +63,21 @@ public record BareRules(
         var more = new LinkedHashMap<>(sources);
         if (types.length == 0) more.put(Object.class, source);
         for (var each : types) more.putLast(each, source);
-        return new BareRules(type, id, subject, more, isAlways, isTolerant);
+        return new BareRules(type, id, subject, more, isAlways, isTolerant, inherited);
     }
 
     public BareRules always() {
-        return new BareRules(type, id, subject, sources, true, isTolerant);
+        return new BareRules(type, id, subject, sources, true, isTolerant, inherited);
+    }
+
+    /** Gives a subtype the source of its parent, unless it has its own. */
+    public BareRules inheriting(Class<?> subtype, Class<?> parent) {
+        if (type == null) return this;
+        var more = new LinkedHashMap<>(sources);
+        if (sources.containsKey(parent)) more.putIfAbsent(subtype, sources.get(parent));
+        var classes = new HashSet<>(inherited);
+        classes.add(subtype);
+        return new BareRules(type, id, subject, more, isAlways, isTolerant, Set.copyOf(classes));
     }
 
     /** Returns the sources by the name of a type; {@link #ANY_TYPE} stands for all others. */
@@ -86,7 +100,8 @@ public record BareRules(
                 either(subject, other.subject, "subjectFrom", queue),
                 both,
                 isAlways || other.isAlways,
-                isTolerant && other.isTolerant);
+                isTolerant && other.isTolerant,
+                inherited);
     }
 
     private static <T> @Nullable T either(@Nullable T one, @Nullable T other, String setting, String queue) {

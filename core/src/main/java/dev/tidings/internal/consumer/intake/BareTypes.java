@@ -9,9 +9,13 @@ import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The types of one queue, by the values with which other programs name them. Immutable. */
 final class BareTypes {
@@ -23,12 +27,20 @@ final class BareTypes {
 
     private final List<MessageType> eventClasses;
 
-    /** @throws ConfigurationException if one value names two types */
-    BareTypes(String queue, Lookup lookup, MessageTypes types) {
+    private final Set<String> inherited = new HashSet<>();
+
+    /**
+     * @param subtypes have only the handler of a parent. They take no value from a type with a handler of its own
+     * @throws ConfigurationException if one value names two types
+     */
+    BareTypes(String queue, Lookup lookup, MessageTypes types, Set<Class<?>> subtypes) {
         this.lookup = lookup;
         this.eventClasses =
                 types.all().stream().filter(MessageType::isEventClass).toList();
-        for (var type : types.all()) {
+        var subtypesLast =
+                types.all().stream().sorted(Comparator.comparing(type -> subtypes.contains(type.javaClass())));
+        for (var type : subtypesLast.toList()) {
+            if (subtypes.contains(type.javaClass())) inherited.add(type.name());
             if (lookup.kind() == Kind.ROUTING_KEY) {
                 add(queue, new Route(type.exchange(), type.routingKey()), type);
                 // The default exchange routes by the name of the queue.
@@ -41,11 +53,19 @@ final class BareTypes {
     }
 
     private void add(String queue, Route route, MessageType type) {
+        if (inherited.contains(type.name())
+                && ownKeysOn(route.exchange()).anyMatch(new KeyPattern(route.key())::overlaps)) return;
         var other = names.put(route, type.name());
         if (other != null && !other.equals(type.name()))
             throw new ConfigurationException("Subscription " + queue + ": " + lookup + " cannot tell " + other
                     + " from " + type.name() + ", because both have the value " + route.key()
                     + ". Change one, or take the type from another place.");
+    }
+
+    private Stream<String> ownKeysOn(String exchange) {
+        return names.entrySet().stream()
+                .filter(each -> each.getKey().exchange().equals(exchange) && !inherited.contains(each.getValue()))
+                .map(each -> each.getKey().key());
     }
 
     /** Returns the values that the types declare. */
@@ -77,6 +97,8 @@ final class BareTypes {
                 .filter(each -> each.getKey().exchange().equals(route.exchange()))
                 .map(Map.Entry::getValue)
                 .filter(name -> !name.equals(ForeignRecords.TOMBSTONE_TYPE))
+                .filter(name -> !inherited.contains(name)
+                        || ownKeysOn(route.exchange()).findAny().isEmpty())
                 .sorted()
                 .toList();
         if (all.size() > 1)

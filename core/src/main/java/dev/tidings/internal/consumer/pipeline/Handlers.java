@@ -9,6 +9,7 @@ import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Answers;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,15 +45,18 @@ public final class Handlers {
             MessageFormat format) {
         var handlers = new HashMap<String, Handling.Bound>();
         var ofLists = new HashMap<String, BatchHandler<?>>();
+        var shared = new IdentityHashMap<Handling, Handling.Bound>(); // so that one list holds all types of its handler
         handlings.forEach((type, handling) -> {
-            var bound = handling.with(answers, format);
+            var bound = shared.computeIfAbsent(handling, each -> each.with(answers, format));
             var ofList = handling.listHandler();
             for (var known : types.resolve(List.of(type)).all()) {
                 if (ofList != null) ofLists.put(known.name(), ofList);
                 if (handlers.put(known.name(), bound) != null)
                     throw new ConfigurationException("Subscription " + queue + " has two handlers for "
                             + known.javaClass().getName()
-                            + ": one for the record and one for its sealed interface. Remove one.");
+                            + (known.isEventClass()
+                                    ? ". Remove one, or declare its parent as an EventClass too."
+                                    : ": one for the record and one for its sealed interface. Remove one."));
             }
         });
         return new Handlers(handlers, Map.of(), ofLists);

@@ -1,0 +1,79 @@
+package dev.tidings.internal.consumer;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The events that have a type of their own, and reach a receiver because it takes one of their parents. */
+public final class Subtypes {
+
+    private final MessageTypes known;
+    private final MessageTypes named;
+
+    /** For each class that the receiver takes: the class that it names, such as a sealed interface. */
+    private final Map<Class<?>, Class<?>> roots = new HashMap<>();
+
+    /** @param known all types of the application */
+    Subtypes(MessageTypes known, Collection<? extends Class<?>> taken) {
+        this.known = known;
+        this.named = known.resolve(taken);
+        for (var root : taken) {
+            roots.put(root, root);
+            for (var type : known.resolve(List.of(root)).all()) roots.put(type.javaClass(), root);
+        }
+    }
+
+    /** Returns the types of these classes, and those of their subtypes that have an exchange. */
+    public static MessageTypes including(MessageTypes known, Collection<? extends Class<?>> taken) {
+        var all = new ArrayList<Class<?>>(taken);
+        for (var type : new Subtypes(known, taken).all()) if (type.isBound()) all.add(type.javaClass());
+        return known.resolve(all);
+    }
+
+    /** Leaves out other major versions of a named type, because their publisher sends each event in both. */
+    List<MessageType> all() {
+        return known.all().stream()
+                .filter(type -> type.kind() == MessageType.Kind.EVENT
+                        && !parentsOf(type).isEmpty())
+                .filter(type -> named.all().stream()
+                        .noneMatch(each -> withoutMajor(each).equals(withoutMajor(type))))
+                .toList();
+    }
+
+    /**
+     * Returns the class whose handler gets a subtype.
+     *
+     * @throws ConfigurationException if no handler is the nearest
+     */
+    Class<?> handledAs(MessageType type, String queue) {
+        var parents = parentsOf(type);
+        var nearest = parents.stream()
+                .filter(parent ->
+                        parents.stream().noneMatch(other -> other != parent && parent.isAssignableFrom(other)))
+                .<Class<?>>map(parent -> roots.getOrDefault(parent, parent))
+                .distinct()
+                .toList();
+        if (nearest.size() > 1)
+            throw new ConfigurationException("Subscription " + queue + " has two handlers for "
+                    + type.javaClass().getName()
+                    + ": those for " + nearest.get(0).getName() + " and "
+                    + nearest.get(1).getName()
+                    + ". Add a handler for the class itself.");
+        return nearest.getFirst();
+    }
+
+    private List<Class<?>> parentsOf(MessageType type) {
+        return roots.keySet().stream()
+                .filter(each -> each.isAssignableFrom(type.javaClass()))
+                .toList();
+    }
+
+    private static String withoutMajor(MessageType type) {
+        return type.name().replaceFirst("\\.v[0-9]+$", "");
+    }
+}

@@ -1,0 +1,246 @@
+package dev.tidings.e2e;
+
+import static dev.tidings.e2e.Applications.QUEUE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Collections.nCopies;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.tidings.EventClass;
+import dev.tidings.EventType;
+import dev.tidings.MessageHandler;
+import dev.tidings.MessageProperties;
+import dev.tidings.Place;
+import dev.tidings.PublishOptions;
+import dev.tidings.Publisher;
+import dev.tidings.Subscription;
+import dev.tidings.saga.Outcome;
+import dev.tidings.saga.Saga;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.testkit.memory.InMemoryStore;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The handler of a class or an interface also gets the declared types below it. */
+class ParentClassTest {
+
+    interface Audited {}
+
+    interface Urgent {}
+
+    public abstract static class ShopEvent implements Audited {
+        public String id = "7";
+    }
+
+    public static class OrderEvent extends ShopEvent {}
+
+    public static class Placed extends OrderEvent {}
+
+    public static class Express extends Placed implements Urgent {}
+
+    @EventType("stock.counted")
+    record Counted(String id) implements Audited {}
+
+    private static final EventClass<?> ORDER = EventClass.of(OrderEvent.class, "order.changed");
+    private static final EventClass<?> PLACED = EventClass.of(Placed.class, "order.placed");
+    private static final EventClass<?> EXPRESS = EventClass.of(Express.class, "express.placed");
+
+    @RegisterExtension
+    final Applications applications = new Applications();
+
+    private final List<String> seen = new CopyOnWriteArrayList<>();
+
+    private <T> MessageHandler<T> noting(String handler) {
+        return (message, tx) ->
+                seen.add(handler + " " + message.data().getClass().getSimpleName());
+    }
+
+    private Subscription on(Class<?> parent) {
+        return Subscription.of(QUEUE).concurrency(1).on(parent, noting("parent"));
+    }
+
+    private Publisher start(Subscription subscription, EventClass<?>... declared) {
+        return applications
+                .start(builder -> {
+                    for (var each : declared) builder.event(each);
+                    return builder.store(InMemoryStore.create())
+                            .types(Counted.class)
+                            .subscribe(subscription);
+                })
+                .publisher();
+    }
+
+    private void assertSeen(String... all) {
+        await().untilAsserted(() -> assertThat(seen).containsExactlyInAnyOrder(all));
+    }
+
+    @Test
+    void the_queues_of_a_parent_and_of_its_subclass_both_get_the_subclass() {
+        start(Subscription.of("placed").on(Placed.class, noting("child")), ORDER, PLACED);
+
+        start(on(OrderEvent.class), ORDER, PLACED).publishAll(nCopies(10, new Placed()));
+
+        await().untilAsserted(() ->
+                assertThat(seen).filteredOn("child Placed"::equals).hasSize(10));
+        await().untilAsserted(() ->
+                assertThat(seen).filteredOn("parent Placed"::equals).hasSize(10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Audited.class, ShopEvent.class})
+    void an_interface_or_an_abstract_class_is_a_parent_with_or_without_a_declaration(Class<?> parent) {
+        start(Subscription.of("other").on(parent, noting("declared")), EventClass.of(parent, "shop.any"), EXPRESS);
+
+        start(on(parent), EXPRESS).publish(new Express());
+
+        assertSeen("parent Express", "declared Express");
+    }
+
+    @Test
+    void an_interface_also_covers_annotated_records() {
+        start(on(Audited.class), PLACED).publish(new Counted("7"));
+
+        assertSeen("parent Counted");
+    }
+
+    @Test
+    void on_one_queue_only_the_nearest_handler_runs() {
+        start(on(OrderEvent.class).on(Placed.class, noting("child")), ORDER, PLACED, EXPRESS)
+                .publishAll(List.of(new Express(), new Placed(), new OrderEvent()));
+
+        assertSeen("child Express", "child Placed", "parent OrderEvent");
+    }
+
+    @Test
+    void two_unrelated_parents_on_one_queue_need_a_handler_for_their_subclass() {
+        var both = on(OrderEvent.class).on(Urgent.class, noting("urgent"));
+        var urgent = EventClass.of(Urgent.class, "order.urgent");
+
+        assertThatThrownBy(() -> start(both, ORDER, urgent, EXPRESS))
+                .hasMessageContaining("two handlers for " + Express.class.getName());
+        start(both.on(Express.class, noting("own")), ORDER, urgent, EXPRESS).publish(new Express());
+
+        assertSeen("own Express");
+    }
+
+    @Test
+    void lists_and_broadcasts_get_subclasses() {
+        start(
+                Subscription.of("lists")
+                        .onBatch(OrderEvent.class, (all, tx) -> all.forEach(each -> seen.add(each.type()))),
+                ORDER,
+                PLACED);
+
+        start(
+                        on(OrderEvent.class).broadcast(),
+                        ORDER,
+                        PLACED,
+                        EXPRESS.exchange("").routingKey("work"))
+                .publish(new Placed());
+
+        assertSeen("order.placed", "parent Placed");
+    }
+
+    @Test
+    void the_keys_for_a_parent_also_select_among_its_subclasses() {
+        var publisher = start(
+                on(OrderEvent.class).routingKeys(OrderEvent.class, "*.eu"),
+                ORDER.routingKey("order.*"),
+                PLACED.routingKey("placed.*"),
+                EXPRESS);
+
+        publisher.publish(new Express());
+        publisher.publish(new Placed(), PublishOptions.none().routingKey("placed.us"));
+        publisher.publish(new Placed(), PublishOptions.none().routingKey("placed.eu"));
+        publisher.publish(new OrderEvent(), PublishOptions.none().routingKey("order.eu"));
+
+        assertSeen("parent Placed", "parent OrderEvent");
+    }
+
+    @Test
+    void another_major_version_is_no_subtype_because_publishers_send_both() {
+        start(on(Placed.class), PLACED, EventClass.of(Express.class, "order.placed.v2"))
+                .publishAll(List.of(new Express(), new Placed()));
+
+        assertSeen("parent Placed");
+    }
+
+    @Test
+    void a_pattern_on_the_same_queue_keeps_the_subclasses_that_it_matches() {
+        start(on(OrderEvent.class).onPattern("order.events", "#", noting("raw")), ORDER, PLACED)
+                .publish(new Placed());
+
+        assertSeen("raw RawData");
+    }
+
+    @Test
+    void a_bare_message_stays_the_parent_if_a_subclass_shares_its_key() {
+        start(
+                on(OrderEvent.class).typeFrom(Place.routingKey()).atLeastOnce(),
+                ORDER.routingKey("order"),
+                PLACED.routingKey("order"));
+
+        try (var old = applications.broker().connect()) {
+            old.start();
+            old.publish(new OutgoingMessage("order.events", "order", MessageProperties.none(), "{}".getBytes(UTF_8)));
+        }
+
+        assertSeen("parent OrderEvent");
+    }
+
+    @Test
+    void a_bare_subclass_has_the_source_that_is_assumed_for_its_parent() {
+        start(
+                Subscription.of(QUEUE)
+                        .on(OrderEvent.class, (message, tx) -> seen.add(message.type() + " " + message.source()))
+                        .typeFrom(Place.header("__TypeId__"))
+                        .assumeSource(URI.create("urn:orders"), OrderEvent.class)
+                        .atLeastOnce(),
+                ORDER,
+                PLACED);
+
+        applications.publishRaw(
+                MessageProperties.none().headers(Map.of("__TypeId__", Placed.class.getName())), "{}".getBytes(UTF_8));
+
+        assertSeen("order.placed urn:orders");
+    }
+
+    @Test
+    void a_subclass_starts_a_saga_and_ends_a_wait() {
+        var starting = Saga.named("starting", 1, Counted.class)
+                .startedBy(OrderEvent.class, order -> order.id, order -> new Counted(order.id))
+                .local("note", (state, tx) -> noted(state, "started"));
+        var waiting = Saga.named("waiting", 1, Counted.class)
+                .startedBy(Counted.class, Counted::id, counted -> counted)
+                .waitFor(
+                        "order",
+                        Counted::id,
+                        wait -> wait.on(OrderEvent.class, order -> order.id, (state, order) -> Outcome.proceed(state))
+                                .withoutTimeout())
+                .local("note", (state, tx) -> noted(state, "waited"));
+
+        applications
+                .start(each -> each.store(InMemoryStore.create())
+                        .event(ORDER)
+                        .event(PLACED)
+                        .types(Counted.class)
+                        .saga(starting)
+                        .saga(waiting))
+                .publisher()
+                .publishAll(List.of(new Counted("7"), new Placed()));
+
+        assertSeen("started", "waited");
+    }
+
+    private Counted noted(Counted state, String text) {
+        seen.add(text);
+        return state;
+    }
+}
