@@ -3,7 +3,6 @@ package dev.tidings.spring;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
-import dev.tidings.internal.consumer.failure.FailureClassifier;
 import dev.tidings.internal.publish.OwnedTransaction;
 import dev.tidings.internal.transaction.PostgresDriver;
 import dev.tidings.internal.transaction.TransactionSettings;
@@ -71,7 +70,7 @@ final class DeclaredTransaction implements MethodHandler, TransactionSettings.De
     @Override
     public void on(List<Message<Object>> messages, Transaction tx) throws Exception {
         if (!method.hasOwnTransactional()) method.on(messages, tx);
-        else if (attribute.isReadOnly() && PostgresDriver.sessionOf(tx.connection()) != null) readOnly(messages, tx);
+        else if (attribute.isReadOnly() && PostgresDriver.isPostgres(tx.connection())) readOnly(messages, tx);
         else byRollbackRules(messages, tx);
     }
 
@@ -109,13 +108,8 @@ final class DeclaredTransaction implements MethodHandler, TransactionSettings.De
         try {
             method.on(messages, tx);
         } catch (Exception e) {
-            if (messages.size() > 1) throw e; // the method may not have come to the other messages
             if (attribute.rollbackOn(e) || noRollback.stream().allMatch(rule -> rule.getDepth(e) < 0)) throw e;
-            if (e instanceof InterruptedException || FailureClassifier.isOwnOutage(e)) throw e;
-            log.warn(
-                    "handler commits by its noRollbackFor, {}: {}",
-                    messages.getFirst(),
-                    e.getClass().getName());
+            if (!AdvisedCall.tolerate(e, messages.size(), AdvisedCall.ownerOf(tx))) throw e;
         }
     }
 }

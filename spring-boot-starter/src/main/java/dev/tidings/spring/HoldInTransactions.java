@@ -42,5 +42,15 @@ final class HoldInTransactions implements BeanPostProcessor {
             var current = SpringTransaction.ofThread();
             if (current != null && current.is(transaction)) current.commits();
         }
+
+        @Override
+        public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+            SpringTransaction.afterCallbacks(manager, transaction);
+        }
+
+        @Override
+        public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+            SpringTransaction.afterCallbacks(manager, transaction);
+        }
     }
 }

@@ -75,6 +75,12 @@ final class PoolOfHandlers extends DelegatingDataSource {
         }
 
         @Override
+        protected @Nullable OwnedTransaction likelyOwner() {
+            var current = SpringTransaction.writing();
+            return current != null && current.hasEntities() ? current.get() : null;
+        }
+
+        @Override
         public void close() throws SQLException {
             try {
                 target.close();

@@ -4,19 +4,27 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.publish.RestorePoint;
+import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.PostgresDriver;
 import dev.tidings.spi.PendingBatch;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.util.ClassUtils;
 
 /** The adapter between one Spring transaction and its owner. It belongs to the thread of the transaction. */
@@ -35,6 +43,7 @@ final class SpringTransaction
     private @Nullable Supplier<Connection> checked; // null until Tidings uses this transaction
     private @Nullable RaisedEvents events;
     private int callbacks;
+    private @Nullable DataSource database;
     private boolean isCommitting;
 
     SpringTransaction(TransactionManager manager, TransactionStatus status) {
@@ -105,6 +114,7 @@ final class SpringTransaction
     PendingBatch messages(@Nullable DataSource database, Function<Supplier<Connection>, PendingBatch> hold) {
         if (checked != null) return owner;
         var messages = hold.apply(owner);
+        this.database = database;
         checked = database == null ? SpringTransaction::noDatabase : TransactionConnection.of(status, database);
         callbacks = TransactionSynchronizationManager.getSynchronizations().size();
         return messages;
@@ -118,9 +128,58 @@ final class SpringTransaction
         throw new ConfigurationException("There is no DataSource, so no transaction can store messages.");
     }
 
+    /** Comes first, to know in which phase the callbacks of the application run. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    /** So far, the caller has got each failure. From here to the commit, Spring only logs them. */
+    @Override
+    public void beforeCompletion() {
+        var unused = owner.failures().takeOfPublish();
+    }
+
+    void publishFailedUnseen(Throwable failure) {
+        owner.refuseCommit("A publish has failed, and Spring has kept the exception from the caller: "
+                + LogText.of(failure) + ".");
+    }
+
+    /** Returns whether the transaction takes its connection at the first statement, where Tidings sees it. */
+    boolean isLazy() {
+        return database != null && PoolOfHandlers.unwrap(database, LazyConnectionDataSourceProxy.class) != null;
+    }
+
+    /**
+     * Rolls back to a point, with Spring's own state. Returns false if the commit still needs the entities.
+     *
+     * @param kept the callbacks at that point. Later ones learn that their work is rolled back
+     */
+    boolean restore(RestorePoint point, List<TransactionSynchronization> kept) throws SQLException {
+        var later = new ArrayList<>(TransactionSynchronizationManager.getSynchronizations());
+        later.removeAll(kept);
+        setCallbacks(Stream.concat(Stream.of(this), later.stream()).toList());
+        TransactionSynchronizationUtils.triggerBeforeCompletion();
+        setCallbacks(kept);
+        try {
+            point.restore();
+            return entities == null ? !needsFlush : entities.clear();
+        } finally {
+            TransactionSynchronizationUtils.invokeAfterCompletion(later, STATUS_ROLLED_BACK);
+        }
+    }
+
+    private static void setCallbacks(List<TransactionSynchronization> callbacks) {
+        TransactionSynchronizationManager.clearSynchronization();
+        TransactionSynchronizationManager.initSynchronization();
+        callbacks.forEach(TransactionSynchronizationManager::registerSynchronization);
+    }
+
     /** The flush locks the changed rows, so the messages of one subject get their numbers in the order of the commits. */
     void commits() {
         if (entities != null && entities.manager().getTransaction().getRollbackOnly()) return; // JPA rolls back
+        var unseen = owner.failures().takeOfPublish();
+        if (unseen != null) publishFailedUnseen(unseen);
         // Spring commits the connection even if a callback has swallowed a failure.
         if (checked != null && status.isRollbackOnly())
             owner.refuseCommit("A callback has marked the transaction rollback-only.");
@@ -143,6 +202,11 @@ final class SpringTransaction
         return entities != null && entities.isDirty();
     }
 
+    @Override
+    public boolean hasEntities() {
+        return entities != null;
+    }
+
     /** A callback may hold entities or a cache, or write something that the next message must see. */
     @Override
     public boolean clear() {
@@ -153,10 +217,17 @@ final class SpringTransaction
     @Override
     public void afterCommit() {
         owner.committed();
+        if (connection != null) connection.completed(entities);
     }
 
     @Override
     public void afterCompletion(int outcome) {
-        if (connection != null && !needsFlush) connection.untrack();
+        owner.ended();
+        if (connection != null) connection.completed(entities);
+    }
+
+    static void afterCallbacks(TransactionManager manager, TransactionExecution transaction) {
+        if (HAS_JDBC && transaction.isNewTransaction() && transaction instanceof TransactionStatus status)
+            TransactionConnection.afterCallbacks(status, !needsFlush(manager));
     }
 }

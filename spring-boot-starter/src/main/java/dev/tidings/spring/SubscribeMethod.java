@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
@@ -53,6 +54,7 @@ final class SubscribeMethod implements MethodHandler {
     private final String beanName;
     private final Class<?> beanClass;
     private final Method method;
+    private final MethodAspects aspects;
     private final List<Argument> arguments;
     private final Class<?> type;
     private final boolean hasOwnTransactional;
@@ -63,6 +65,7 @@ final class SubscribeMethod implements MethodHandler {
         this.beanName = beanName;
         this.beanClass = beanClass;
         this.method = method;
+        this.aspects = new MethodAspects(method, beanClass);
         var annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
         this.hasOwnTransactional = annotations.isPresent(Transactional.class)
                 || annotations.isPresent("jakarta.transaction.Transactional");
@@ -102,8 +105,10 @@ final class SubscribeMethod implements MethodHandler {
 
     /** @throws ConfigurationException if a proxy hides the method */
     void requireReachable() {
+        var bean = beans.getBean(beanName);
+        if (!(bean instanceof ScopedObject)) aspects.watch(bean); // before other threads call the proxy
         try {
-            AopUtils.selectInvocableMethod(method, beans.getBean(beanName).getClass());
+            AopUtils.selectInvocableMethod(method, bean.getClass());
         } catch (IllegalStateException e) {
             throw invalid("is hidden by an interface proxy. Add it to the interface, or proxy the class");
         }
@@ -111,7 +116,10 @@ final class SubscribeMethod implements MethodHandler {
 
     @Override
     public void on(List<Message<Object>> messages, Transaction tx) throws Exception {
-        var bean = beans.getBean(beanName);
+        aspects.call(beans.getBean(beanName), messages.size(), tx, bean -> invoke(bean, messages, tx));
+    }
+
+    private void invoke(Object bean, List<Message<Object>> messages, Transaction tx) throws Exception {
         var invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         invocable.setAccessible(true);
         try {

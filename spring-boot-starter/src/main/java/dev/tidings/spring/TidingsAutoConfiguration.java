@@ -72,6 +72,7 @@ import org.springframework.util.StringUtils;
     SpringTransactionsConfiguration.class,
     StoreConfiguration.class,
     CorrelationConfiguration.class,
+    SpringEventsConfiguration.class,
     RequesterConfiguration.class,
     HealthConfiguration.class,
     Boot3Beans.class,
@@ -145,15 +146,6 @@ public final class TidingsAutoConfiguration {
         return EventClasses.of(properties, context);
     }
 
-    /** A child context needs none, because Spring passes its events to the parent. */
-    @Bean
-    @ConditionalOnMissingBean
-    @ConditionalOnBooleanProperty("tidings.spring-events")
-    static SpringEvents tidingsSpringEvents(
-            ObjectProvider<EventClasses> classes, ObjectProvider<Publisher> publisher, TidingsProperties properties) {
-        return new SpringEvents(classes, publisher, properties.localEvents());
-    }
-
     @Bean
     Declarations tidingsDeclarations(
             EventClasses events,
@@ -185,13 +177,17 @@ public final class TidingsAutoConfiguration {
             Collection<Saga<?>> sagas) {
 
         ApplicationMessages messages(String application) {
+            return new ApplicationMessages(application, events.types(), types, handled());
+        }
+
+        Collection<Class<?>> handled() {
             var handled = new LinkedHashSet<Class<?>>();
             for (var subscription : subscriptions) handled.addAll(subscription.handled());
             for (var saga : sagas) {
                 handled.add(saga.startEvent());
                 handled.addAll(new SagaOutline(saga).awaited());
             }
-            return new ApplicationMessages(application, events.types(), types, handled);
+            return handled;
         }
     }
 
@@ -217,6 +213,10 @@ public final class TidingsAutoConfiguration {
         var request = new LateBean<RequestCorrelation>(requests::getIfAvailable);
         return new TransactionalPublisher(
                 transaction -> transaction.messages(database.orNull(), tidings.get()::hold),
+                () -> {
+                    var late = database.orNull() == null ? null : TransactionConnection.lateMessagesOf(database.get());
+                    return late == null ? null : late.join(tidings.get()::hold);
+                },
                 direct::orNull,
                 () -> ofRequest(request),
                 properties.springEvents());

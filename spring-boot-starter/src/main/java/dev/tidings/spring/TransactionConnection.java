@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.publish.OwnedTransaction;
 import dev.tidings.internal.publish.TrackedConnection;
+import dev.tidings.spi.DatabaseOutage.Query;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,7 @@ import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -33,6 +36,7 @@ final class TransactionConnection extends TrackedConnection implements Connectio
     private final ConnectionHolder holder;
     private final ConnectionHandle handle;
     private final OwnedTransaction owner;
+    private @Nullable LateMessages late; // set once the transaction has ended
     private volatile @Nullable Connection target; // another thread may abort it
 
     private TransactionConnection(ConnectionHolder holder, OwnedTransaction owner) {
@@ -50,8 +54,36 @@ final class TransactionConnection extends TrackedConnection implements Connectio
         return tracked;
     }
 
+    /** Spring keeps the connection on the thread for the callbacks that follow. */
+    void completed(@Nullable PersistenceContext entities) {
+        if (late == null) late = new LateMessages(this, entities);
+    }
+
+    /** Returns null unless the thread runs the callbacks after a transaction of this database. */
+    static @Nullable LateMessages lateMessagesOf(DataSource database) {
+        var tracked = in(TransactionSynchronizationManager.getResource(database));
+        return tracked == null ? null : tracked.late;
+    }
+
+    /** Runs after the last callback of a transaction. */
+    static void afterCallbacks(TransactionStatus transaction, boolean untracks) {
+        var tracked = in(holderOf(transaction));
+        if (tracked == null) return;
+        if (tracked.late != null) tracked.late.end();
+        if (untracks) tracked.untrack();
+    }
+
+    /** Another kind of handle might take a connection. */
+    private static @Nullable TransactionConnection in(@Nullable Object resource) {
+        return resource instanceof ConnectionHolder holder
+                        && holder.getConnectionHandle() instanceof SimpleConnectionHandle handle
+                        && handle.getConnection() instanceof TransactionConnection tracked
+                ? tracked
+                : null;
+    }
+
     /** A data source may recognize its own connection when Spring returns it. */
-    void untrack() {
+    private void untrack() {
         ReflectionUtils.invokeMethod(SET_CONNECTION, holder, target());
     }
 
@@ -91,6 +123,7 @@ final class TransactionConnection extends TrackedConnection implements Connectio
 
     @Override
     public Connection getTargetConnection() {
+        unwraps(Connection.class);
         return target();
     }
 
@@ -107,8 +140,9 @@ final class TransactionConnection extends TrackedConnection implements Connectio
     }
 
     @Override
-    public void rollback() throws SQLException {
-        owner.rolledBack();
-        super.rollback();
+    protected <S extends Statement> S statement(Class<S> type, @Nullable String sql, Query<S> create)
+            throws SQLException {
+        if (late != null) late.beforeStatement(sql);
+        return super.statement(type, sql, create);
     }
 }

@@ -10,6 +10,7 @@ import dev.tidings.Publisher;
 import dev.tidings.ScheduledMessage;
 import dev.tidings.Transaction;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.spi.DatabaseOutage;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
 
     private final Function<SpringTransaction, Transaction> messages;
+    private final Supplier<@Nullable Transaction> late;
     private final Supplier<@Nullable Publisher> direct;
     private final Supplier<@Nullable Correlation> correlationOfRequest;
     private final boolean hasSpringEvents;
@@ -41,15 +43,18 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
             @Nullable SpringTransaction within) {}
 
     /**
+     * @param late returns null unless the thread can join {@link LateMessages}
      * @param direct called only when a message is published, because {@code Tidings} may depend on beans that need this
      *     publisher. Returns null if there is an outbox
      */
     TransactionalPublisher(
             Function<SpringTransaction, Transaction> messages,
+            Supplier<@Nullable Transaction> late,
             Supplier<@Nullable Publisher> direct,
             Supplier<@Nullable Correlation> correlationOfRequest,
             boolean hasSpringEvents) {
         this.messages = messages;
+        this.late = late;
         this.direct = direct;
         this.correlationOfRequest = correlationOfRequest;
         this.hasSpringEvents = hasSpringEvents;
@@ -131,7 +136,12 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
 
     @Override
     public Connection connection() {
-        return transactionFor("connection").connection();
+        var transaction = ofThread();
+        if (transaction != null) return transaction.connection();
+        var connection = transactionFor("connection").connection();
+        if (DatabaseOutage.ask(connection::getAutoCommit))
+            throw noTransaction("connection", "."); // an append needs its locks
+        return connection;
     }
 
     @Override
@@ -147,18 +157,24 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
         var current = SpringTransaction.writing();
         if (current == null) return null;
         var transaction = messages.apply(current);
-        if (direct.get() == null) transaction.connection(); // refuses another DataSource now, not at the commit
+        if (direct.get() == null)
+            current.get().failures().publishing(transaction::connection); // refuses another DataSource now
         return transaction;
     }
 
-    private Transaction transactionFor(String call) {
+    private @Nullable Transaction ofThreadOrLate() {
         var transaction = ofThread();
+        return transaction == null && direct.get() == null ? late.get() : transaction;
+    }
+
+    private Transaction transactionFor(String call) {
+        var transaction = ofThreadOrLate();
         if (transaction != null) return transaction;
         throw noTransaction(call, ".");
     }
 
     private Publisher publisherOf(Object published) {
-        var transaction = ofThread();
+        var transaction = ofThreadOrLate();
         if (transaction != null) return transaction;
         var publisher = direct.get();
         if (publisher != null) return publisher;
@@ -167,10 +183,27 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     }
 
     private static IllegalStateException noTransaction(String call, String end) {
-        return new IllegalStateException(call
-                + ": this thread has no transaction that can write, so the message cannot be stored."
-                + " Make the method @Transactional"
-                + (TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? " without readOnly" : "") + end);
+        return new IllegalStateException(
+                call + ": this thread has no transaction that can write, so the message cannot be stored. " + advice()
+                        + end);
+    }
+
+    /** After the end of a transaction, a method with the default propagation still joins it. */
+    private static String advice() {
+        var current = SpringTransaction.ofThread();
+        if (current == null
+                ? TransactionSynchronizationManager.isActualTransactionActive() || hasEndedTransaction()
+                : current.isCommitting()) return LateMessages.ADVICE;
+        return "Make the method @Transactional"
+                + (TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? " without readOnly" : "");
+    }
+
+    /** The end of a method that has joined an ended transaction clears Spring's flag, but not the resources. */
+    private static boolean hasEndedTransaction() {
+        return !TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.getResourceMap().values().stream()
+                        .anyMatch(each ->
+                                each instanceof ResourceHolderSupport holder && holder.isSynchronizedWithTransaction());
     }
 
     /** Returns only types, because data does not belong in an exception. */

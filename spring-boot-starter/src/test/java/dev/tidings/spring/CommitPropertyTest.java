@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,9 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** Generated programs, each in a request, a handler and a batch. {@code -Dtidings.cases=100} runs a hundred times as many. */
+/** Generated programs, each in a request, a handler, a batch and a method that an aspect repeats. {@code -Dtidings.cases=100} runs a hundred times as many. */
 @Tag("faults")
 class CommitPropertyTest {
 
@@ -46,6 +51,7 @@ class CommitPropertyTest {
     @RegisterExtension
     final Harbour harbour = new Harbour();
 
+    private final List<String> faults = new ArrayList<>();
     private volatile @Nullable ProgramRunner runner;
     private volatile CountDownLatch allSent = new CountDownLatch(0);
 
@@ -54,6 +60,33 @@ class CommitPropertyTest {
 
     @EventType("program.together")
     record Together(int seed) {}
+
+    @EventType("program.repeated")
+    record Repeated(int seed) {}
+
+    @EnableResilientMethods(proxyTargetClass = true)
+    static class Aspects {}
+
+    static class Methods {
+        private final Set<Integer> failed = ConcurrentHashMap.newKeySet();
+        private final CommitPropertyTest test;
+
+        Methods(CommitPropertyTest test) {
+            this.test = test;
+        }
+
+        @Subscribe(queue = "repeated.queue", concurrency = 2)
+        @Retryable(maxRetries = 1, delay = 0)
+        public void on(Repeated repeated, Transaction tx) throws InterruptedException {
+            test.handle(repeated.seed(), tx);
+            if (failed.add(repeated.seed())) throw new ProgramRunner.PlannedException();
+        }
+
+        @EventListener
+        public void run(Runnable work) {
+            work.run();
+        }
+    }
 
     @ParameterizedTest
     @EnumSource
@@ -90,7 +123,13 @@ class CommitPropertyTest {
     }
 
     private void inSpring(Style style, Subscription alone, Subscription together) {
+        var multicaster = new SimpleApplicationEventMulticaster();
+        multicaster.setErrorHandler(failure -> {});
         var application = database.under(harbour.application(), POOL)
+                .withBean("applicationEventMulticaster", SimpleApplicationEventMulticaster.class, () -> multicaster)
+                .withUserConfiguration(Aspects.class)
+                .withBean(Methods.class, () -> new Methods(this))
+                .withBean(SubscriptionCustomizer.class, () -> each -> each.retry(Backoff.none()))
                 .withPropertyValues("spring.datasource.connection-fetch="
                         + (style == Style.JPA_WITHOUT_LAZY_POOL ? "eager" : "lazy"))
                 .withBean("alone", Subscription.class, () -> alone)
@@ -98,7 +137,10 @@ class CommitPropertyTest {
         (style.hasEntities() ? Ledger.withJpa(application) : application).run(context -> {
             var entities = style.hasEntities() ? Ledger.entities(context.getBean(EntityManagerFactory.class)) : null;
             var spring = new ProgramRunner.Spring(
-                    context.getBean(PlatformTransactionManager.class), context.getBean(Transaction.class), entities);
+                    context.getBean(PlatformTransactionManager.class),
+                    context.getBean(Transaction.class),
+                    context,
+                    entities);
             check(new ProgramRunner(style, context.getBean(Tidings.class), context.getBean(DataSource.class), spring));
         });
     }
@@ -134,6 +176,14 @@ class CommitPropertyTest {
                             "select count(*) - count(distinct xmin::text) from ledger where id not like '%-%'"))
                     .as("programs that shared a transaction")
                     .isPositive();
+            if (programs.spring() != null)
+                verify(
+                        "repeated method",
+                        seeds,
+                        () -> send(
+                                "repeated.queue",
+                                seeds.stream().map(Repeated::new).toList()));
+            assertThat(faults).isEmpty();
         }
     }
 
@@ -158,20 +208,22 @@ class CommitPropertyTest {
         effects.addAll(database.texts("select stream_id from tidings.event"));
         var rows = database.texts("select id from ledger where balance = 1");
         var committed = database.texts("select id from ledger");
-        var faults = new ArrayList<String>();
+        var doubled = database.texts("select id from ledger where balance < 0");
         for (int seed : seeds) {
             var program = Program.of(seed);
             var failure = failures.get(seed);
             var name = "seed " + seed + " in a " + place + ", " + program;
             if (!of(seed, effects).equals(of(seed, rows)))
                 faults.add(name + ": messages " + of(seed, effects) + ", rows " + of(seed, rows));
+            if (doubled.contains(String.valueOf(seed))) faults.add(name + ": took effect twice");
             if (committed.contains(String.valueOf(seed)) == (failure != null))
                 faults.add(name + ": wrong outcome " + failure);
             if (failure != null
                     && !Program.has(program, Program.Action.THROW)
+                    && !(Program.has(program, Program.Action.SWALLOWED_PUBLISH)
+                            && failure.contains("A publish has failed"))
                     && !failure.contains("cannot undo changed entities")) faults.add(name + ": " + failure);
         }
-        assertThat(faults).isEmpty();
     }
 
     private static Set<String> of(int seed, List<String> ids) {

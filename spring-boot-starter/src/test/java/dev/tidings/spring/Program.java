@@ -15,6 +15,8 @@ record Program(Action action, int variant, List<Program> body) {
         APPEND,
         ENTITY_CALLBACK,
         FLUSH,
+        LISTENER,
+        SWALLOWED_PUBLISH,
         THROW,
         // The following have a body.
         CATCH,
@@ -36,6 +38,7 @@ record Program(Action action, int variant, List<Program> body) {
         for (int left = random.nextInt(1, 4); left > 0; left--) {
             var choices = List.copyOf(EnumSet.range(Action.INSERT, depth == 0 ? Action.THROW : Action.AFTER_COMMIT));
             var action = random.nextInt(5) == 0 ? Action.PUBLISH : choices.get(random.nextInt(choices.size()));
+            if (depth > 0 && random.nextInt(8) == 0) action = Action.ROLLBACK_TO_SAVEPOINT;
             boolean hasBody = action.compareTo(Action.CATCH) >= 0;
             steps.add(new Program(action, random.nextInt(60), hasBody ? steps(random, depth - 1) : List.of()));
         }

@@ -14,14 +14,20 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalApplicationListener;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -56,7 +62,10 @@ record ProgramRunner(
     record Spring(
             PlatformTransactionManager manager,
             Transaction bean,
+            ApplicationEventPublisher events,
             @Nullable EntityManager entities) {}
+
+    record Undeclared() {}
 
     static final class PlannedException extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -74,7 +83,7 @@ record ProgramRunner(
                         : spring != null && seed % 2 == 0 ? spring.bean() : tx);
     }
 
-    /** Begins with a row whose id is the seed. */
+    /** Begins with a row whose id is the seed. A second run makes its balance negative. */
     private void runWhole(int seed, Transaction tx) {
         insert(tx, String.valueOf(seed), 0);
         run(Program.of(seed), seed, tx);
@@ -106,6 +115,12 @@ record ProgramRunner(
             case ENTITY_CALLBACK ->
                 persist(id, () -> requireNonNull(spring).bean().publish(event));
             case FLUSH -> flush();
+            case LISTENER -> {
+                if (spring != null) inListener(step, id, event);
+            }
+            case SWALLOWED_PUBLISH -> {
+                if (spring != null && step.variant() < 20) failUnseen(step, id);
+            }
             case THROW -> throw new PlannedException();
             case CATCH -> catching(() -> body.accept(tx));
             case SAVEPOINT, ROLLBACK_TO_SAVEPOINT -> inSavepoint(step, tx, () -> body.accept(tx));
@@ -130,25 +145,68 @@ record ProgramRunner(
         if (step.variant() % 2 == 1) message.run();
     }
 
+    /** A listener of any phase calls a method that joins the transaction, or begins its own. */
+    private void inListener(Program step, String id, LogWritten event) {
+        int propagation = step.variant() % 5 == 0
+                ? TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                : TransactionDefinition.PROPAGATION_REQUIRED;
+        Consumer<Transaction> method = tx -> {
+            if (step.variant() % 3 == 0) tx.publish(event);
+            insertInSpring(id);
+            if (step.variant() % 3 > 0) tx.publish(event);
+        };
+        TransactionalApplicationListener.<String>forPayload(
+                        TransactionPhase.values()[step.variant() % 4], payload -> inSpring(propagation, method))
+                .onApplicationEvent(new PayloadApplicationEvent<>(this, id));
+    }
+
+    /** A publish fails where Spring only logs the exception. */
+    private void failUnseen(Program step, String id) {
+        var beans = requireNonNull(spring);
+        Runnable work = () -> {
+            insertInSpring(id);
+            beans.bean().publish(new Undeclared());
+        };
+        if (step.variant() % 2 == 0) beans.events().publishEvent(work);
+        else
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCompletion() {
+                    work.run();
+                }
+            });
+    }
+
+    private void insertInSpring(String id) {
+        JdbcClient.create(pool)
+                .sql("insert into ledger values (?, 1)")
+                .param(id)
+                .update();
+    }
+
     private void inSavepoint(Program step, Transaction tx, Runnable body) throws SQLException {
-        var connection = connectionOf(step.variant() % 3, tx);
-        boolean flushes = step.variant() % 5 > 0;
+        var random = new SplittableRandom(step.toString().hashCode());
+        var detour = random.nextBoolean() ? Detour.NONE : Detour.values()[random.nextInt(Detour.values().length)];
+        var form = SqlForm.values()[random.nextInt(SqlForm.values().length)];
+        var connection = detour.from(connectionOf(step.variant() % 3, tx));
+        // Nobody can flush for a savepoint on the driver's own connection.
+        boolean flushes = step.variant() % 5 > 0 || detour == Detour.UNWRAP;
         if (flushes) flush();
         var savepoint = switch (step.variant() % 4) {
             case 0 -> null;
             case 1 -> connection.setSavepoint("same");
             default -> connection.setSavepoint();
         };
-        if (savepoint == null) execute(connection, "savepoint old; release old; SAVEPOINT Same");
+        if (savepoint == null) {
+            execute(connection, "savepoint old; release old");
+            form.run(connection, "SAVEPOINT Same");
+        }
         if (!catching(body) || step.action() == Program.Action.ROLLBACK_TO_SAVEPOINT) {
             if (flushes) flush();
-            if (step.variant() < 20)
+            if (step.variant() < 20 && form != SqlForm.AFTER_A_QUERY)
                 assertThatThrownBy(() -> execute(connection, "select 1 / 0")).hasStackTraceContaining("by zero");
-            if (savepoint == null) {
-                try (var prepared = connection.prepareStatement("rollback to savepoint same")) {
-                    prepared.execute();
-                }
-            } else connection.rollback(savepoint);
+            if (savepoint == null) form.run(connection, "rollback to savepoint same");
+            else connection.rollback(savepoint);
         }
         if (savepoint == null) execute(connection, "release same");
         else connection.releaseSavepoint(savepoint);
@@ -217,7 +275,10 @@ record ProgramRunner(
 
     private static void insert(Transaction tx, String id, int balance) {
         try {
-            execute(tx.connection(), "insert into ledger values ('%s', %d)".formatted(id, balance));
+            execute(
+                    tx.connection(),
+                    "insert into ledger values ('%s', %d) on conflict (id) do update set balance = -1"
+                            .formatted(id, balance));
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

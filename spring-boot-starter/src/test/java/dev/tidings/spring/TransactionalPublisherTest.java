@@ -57,7 +57,7 @@ class TransactionalPublisherTest {
 
     @Test
     void a_call_without_a_transaction_names_types_not_data() {
-        var bean = new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null, false);
+        var bean = new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null, () -> null, false);
 
         assertThatThrownBy(() -> bean.publishAll(List.of(ENTRY)))
                 .hasMessageContaining("LogWritten")
@@ -90,7 +90,7 @@ class TransactionalPublisherTest {
 
         template.executeWithoutResult(status -> {
             assertThatThrownBy(() -> handler.on(
-                            message, new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null, false)))
+                            message, new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null, () -> null, false)))
                     .isInstanceOf(UnexpectedRollbackException.class);
             status.setRollbackOnly();
         });

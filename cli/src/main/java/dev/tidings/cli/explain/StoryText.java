@@ -86,7 +86,9 @@ final class StoryText {
             case PUBLISHED -> "published to " + entry.place();
             case UNROUTABLE -> "published to " + entry.place() + ", no queue is bound to it";
             case NOT_PUBLISHED -> "not published to " + entry.place() + ": " + entry.detail();
-            case HANDLED -> "handled by " + entry.place() + attempt(entry);
+            case HANDLED ->
+                "handled by " + entry.place() + attempt(entry)
+                        + (entry.detail() == null ? "" : " despite " + entry.detail());
             case DUPLICATE -> "duplicate, ignored by " + entry.place();
             case RETRIED -> "attempt " + entry.attempt() + " failed in " + entry.place() + ": " + entry.detail();
             case DEAD_LETTER -> "dead letter of " + entry.place() + attempt(entry) + ": " + entry.detail();

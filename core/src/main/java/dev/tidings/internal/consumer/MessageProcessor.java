@@ -151,7 +151,7 @@ final class MessageProcessor {
 
         private boolean goesOnAfter(AttemptOutcome outcome) {
             return switch (outcome) {
-                case AttemptOutcome.Done(var result) -> {
+                case AttemptOutcome.Done(var result, var swallowed) -> {
                     message.done();
                     yield false;
                 }

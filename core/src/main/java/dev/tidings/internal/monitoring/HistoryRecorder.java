@@ -186,7 +186,7 @@ public final class HistoryRecorder implements TidingsListener {
                         event,
                         attempt.queue(),
                         attempt.number(),
-                        null),
+                        attempt.error()),
                 null);
     }
 

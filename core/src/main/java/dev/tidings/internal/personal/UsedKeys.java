@@ -108,6 +108,12 @@ public final class UsedKeys {
         }
     }
 
+    /** Hides the values that the thread's running work has decrypted, for a failure that does not end this work. */
+    public static void hideIn(Throwable failure) {
+        var running = ofThread();
+        if (!running.decrypted.isEmpty()) HiddenTexts.hide(failure, running.texts());
+    }
+
     /** Runs work as a part of the thread's running work. If there is none, it uses the keys of the transaction. */
     public static <R extends @Nullable Object, X extends Exception> R in(Transaction tx, Work<R, X> work) throws X {
         return OF_THREAD.get() != null ? work.run() : of(tx).during(work);

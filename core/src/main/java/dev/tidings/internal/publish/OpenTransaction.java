@@ -11,10 +11,11 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Transaction} that the work gets. It is valid on the thread of the work, until the work returns. */
-final class OpenTransaction implements Transaction {
+final class OpenTransaction implements Transaction, Supplier<OwnedTransaction> {
 
     private final PendingBatch held;
     private final OwnedTransaction owner;
@@ -38,6 +39,11 @@ final class OpenTransaction implements Transaction {
         } finally {
             work.end();
         }
+    }
+
+    @Override
+    public OwnedTransaction get() {
+        return owner;
     }
 
     @Override

@@ -12,17 +12,13 @@ import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.MessageFactory.Routed;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.PostgresDriver;
-import dev.tidings.spi.DatabaseOutage.Query;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.WorkThread;
 import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +38,18 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private final Supplier<Connection> source;
     private final Framework framework;
     private final UsedKeys usedKeys;
-    private final List<PendingMessage> messages = new ArrayList<>();
-    private final List<Mark> savepoints = new ArrayList<>();
-    private final List<Mark> unsafe = new ArrayList<>();
+    private final PendingWrites writes = new PendingWrites();
+    private final RollbackWatch watch = new RollbackWatch(this);
+    private final CaughtFailures failures = new CaughtFailures();
+
     private @Nullable MessageFactory factory;
     private @Nullable PublishStrategy strategy;
     private @Nullable ConnectionLease lease;
     private @Nullable Correlation correlation;
     private @Nullable Runnable beforeEach; // set while each message is stored at its call
     private @Nullable String refusal;
-    private int stored; // the first messages have gone to the strategy
-    private int writes; // counts the calls that publish, schedule, cancel or append
+    private @Nullable RestorePoint restorePoint;
+    private boolean hasFlushedOldChanges; // they may be older than a savepoint that had no reason to flush
     private boolean isConnected;
     private boolean mustCommit;
     private boolean hasSettings;
@@ -70,11 +67,11 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         default boolean hasUnflushedChanges() {
             return false;
         }
-    }
 
-    /** @param messages how many were published before the savepoint */
-    private record Mark(
-            @Nullable Savepoint savepoint, @Nullable String name, int messages, int writes) {}
+        default boolean hasEntities() {
+            return false;
+        }
+    }
 
     public OwnedTransaction(Supplier<Connection> source, Framework framework) {
         this.source = source;
@@ -89,6 +86,19 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         owner.factory = factory;
         owner.strategy = strategy;
         return owner;
+    }
+
+    /** Returns null unless Tidings has given this object to a handler or other work. */
+    public static @Nullable OwnedTransaction behind(Transaction tx) {
+        return tx instanceof Supplier<?> open && open.get() instanceof OwnedTransaction owner ? owner : null;
+    }
+
+    public CaughtFailures failures() {
+        return failures;
+    }
+
+    RollbackWatch watch() {
+        return watch;
     }
 
     void runUnder(ConnectionLease ofHandler) {
@@ -117,6 +127,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     public Connection connection() {
         var connection = lease == null ? source.get() : lease.connection(source);
         isConnected = true;
+        if (!(connection instanceof TrackedConnection)) beforeStatement();
         return connection;
     }
 
@@ -127,47 +138,58 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     @Override
     public <T extends Record> Message<T> publish(T event, PublishOptions options) {
-        strategy().requireRoom();
-        return hold(List.of(requireNonNull(factory).message(event, options))).getFirst();
+        return hold(List.of(event), () -> options).getFirst();
     }
 
     @Override
     public <T extends Record> List<Message<T>> publishAll(List<T> events, PublishOptions options) {
-        strategy().requireRoom();
-        var each = MessageFactory.forEach(options);
-        return hold(events.stream()
-                .map(event -> requireNonNull(factory).message(event, each))
-                .toList());
+        return hold(events, () -> MessageFactory.forEach(options));
     }
 
-    private <T extends Record> List<Message<T>> hold(List<Routed<T>> more) {
-        var encoded = pending(more);
-        if (!isMuted) messages.addAll(encoded);
-        if (beforeEach != null) release(beforeEach);
-        return more.stream().map(Routed::message).toList();
+    private <T extends Record> List<Message<T>> hold(List<T> events, Supplier<PublishOptions> options) {
+        return failures.publishing(() -> {
+            strategy().requireRoom();
+            var each = options.get();
+            var more = events.stream()
+                    .map(event -> requireNonNull(factory).message(event, each))
+                    .toList();
+            var encoded = pending(more);
+            wrote(isMuted ? List.of() : encoded);
+            if (beforeEach != null) release(beforeEach);
+            return more.stream().map(Routed::message).toList();
+        });
     }
 
     private List<PendingMessage> pending(List<? extends Routed<?>> more) {
-        writes++;
         return UsedKeys.in(this, () -> requireNonNull(factory).pending(more, this));
+    }
+
+    private void wrote(List<PendingMessage> messages) {
+        writes.add(watch.position(), messages);
     }
 
     @Override
     public <T extends Record> ScheduledMessage<T> schedule(Duration delay, T event, PublishOptions options) {
-        return schedule(strategy().now(this).plus(delay), event, options);
+        return failures.publishing(() -> schedule(strategy().now(this).plus(delay), event, options));
     }
 
     @Override
     public <T extends Record> ScheduledMessage<T> schedule(Instant due, T event, PublishOptions options) {
-        var exact = due.truncatedTo(ChronoUnit.MICROS);
-        var routed = requireNonNull(factory).scheduled(event, exact, options);
-        if (!isMuted) strategy().schedule(pending(List.of(routed)).getFirst(), exact, this);
-        return new ScheduledMessage<>(routed.message(), exact);
+        return failures.publishing(() -> {
+            var exact = due.truncatedTo(ChronoUnit.MICROS);
+            var routed = requireNonNull(factory).scheduled(event, exact, options);
+            if (!isMuted) {
+                var scheduler = strategy();
+                wrote(List.of());
+                scheduler.schedule(pending(List.of(routed)).getFirst(), exact, this);
+            }
+            return new ScheduledMessage<>(routed.message(), exact);
+        });
     }
 
     @Override
     public boolean cancel(String id) {
-        writes++;
+        wrote(List.of());
         return !isMuted && strategy().cancel(requireNonNull(factory).source(), id, this);
     }
 
@@ -180,61 +202,67 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     public static void appendedIn(Transaction tx) {
         if (!(tx.connection() instanceof TrackedConnection tracked)) return;
         var owner = tracked.owner();
-        if (owner != null) owner.writes++;
+        if (owner != null) owner.wrote(List.of());
     }
 
-    /** Flushes first, so that a rollback cannot undo the rows of earlier messages. */
-    @Nullable
-    Savepoint setSavepoint(@Nullable String name, Query<@Nullable Savepoint> set) throws SQLException {
-        if (writes > 0 && !OWN_SAVEPOINT.equals(name)) {
-            // The changes may be older than a savepoint that had no reason to flush.
-            var unflushed =
-                    savepoints.stream().filter(mark -> mark.writes() == 0).toList();
-            if (!unflushed.isEmpty() && framework.hasUnflushedChanges()) unsafe.addAll(unflushed);
-            framework.writeChanges();
+    /** Returns whether a rollback concerns messages: those that were published, or the one that is being handled. */
+    boolean dependsOnRows() {
+        return !hasEnded && (lease != null || hasWritten());
+    }
+
+    boolean isListening() {
+        return !hasEnded && !watch.isBusy();
+    }
+
+    public RestorePoint restorePoint() {
+        var point = new RestorePoint(this);
+        restorePoint = point;
+        if (watch.isExposed()) point.set();
+        return point;
+    }
+
+    void beforeStatement() {
+        if (restorePoint != null && isListening()) restorePoint.set();
+    }
+
+    /** Flushes, so that a rollback cannot undo the rows of earlier messages. */
+    void beforeSavepoint() {
+        if (!hasWritten()) return;
+        hasFlushedOldChanges = hasFlushedOldChanges || framework.hasUnflushedChanges();
+        framework.writeChanges();
+    }
+
+    /**
+     * @param mark 0 if the rollback has left none
+     * @param wasUnseen whether the rollback was found only later, so that the state of the entities then is unknown
+     */
+    void rolledBackTo(long mark, boolean wasUnseen) {
+        int before = size();
+        if (writes.dropSince(mark)) {
+            boolean mayDiffer =
+                    wasUnseen ? size() < before && framework.hasEntities() : framework.hasUnflushedChanges();
+            if (mayDiffer || (hasFlushedOldChanges && !hasWritten()))
+                refuseCommit("A rollback to a savepoint has dropped messages, but cannot undo changed entities."
+                        + " Flush before the savepoint, and flush or clear before the rollback."
+                        + (wasUnseen ? " Do not unwrap the connection for them." : ""));
         }
-        var savepoint = set.run();
-        savepoints.add(new Mark(savepoint, name, messages.size(), writes));
-        return savepoint;
+        if (mark == 0) rolledBack();
     }
 
-    /** @param savepoint the object or the name */
-    void rolledBackTo(Object savepoint) {
-        int index = indexOf(savepoint);
-        if (index < 0) {
-            if (!isEmpty())
-                refuseCommit(
-                        "The transaction has rolled back to a savepoint that Tidings has not seen. Set it with setSavepoint().");
-            return;
-        }
-        var mark = savepoints.get(index);
-        savepoints.subList(index + 1, savepoints.size()).clear();
-        if (unsafe.contains(mark) || (mark.writes() < writes && framework.hasUnflushedChanges()))
-            refuseCommit("A rollback to a savepoint has dropped messages, but cannot undo changed entities."
-                    + " Flush before the savepoint, and flush or clear before the rollback.");
-        writes = mark.writes();
-        removeAfter(Math.max(0, mark.messages() - stored));
-    }
-
-    void released(Object savepoint) {
-        int index = indexOf(savepoint);
-        if (index >= 0) savepoints.subList(index, savepoints.size()).clear();
-    }
-
-    /** The database finds the newest savepoint of a name, whichever object the application has kept. */
-    private int indexOf(Object wanted) {
-        for (int i = savepoints.size() - 1; i >= 0; i--) {
-            var mark = savepoints.get(i);
-            if (wanted.equals(mark.name())) return i;
-            if (wanted.equals(mark.savepoint())) return mark.name() == null ? i : indexOf(mark.name());
-        }
-        return -1;
+    void dropSince(long mark) {
+        writes.dropSince(mark);
+        hasFlushedOldChanges &= hasWritten();
     }
 
     /** Reports a rollback of the whole connection. A handler must not go on: its message would count as handled. */
-    public void rolledBack() {
-        removeAfter(0);
+    void rolledBack() {
+        dropSince(0);
         if (lease != null) refuseCommit(ROLLED_BACK);
+    }
+
+    /** Reports a commit by the application itself. The waiting messages of its rows follow with the next commit. */
+    void committedEarly() {
+        writes.rowsCommitted();
     }
 
     public void refuseCommit(String why) {
@@ -242,6 +270,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     }
 
     void requireCommittable() {
+        watch.catchUp();
         if (refusal != null) throw new IllegalStateException(refusal + " Nothing was committed.");
     }
 
@@ -252,7 +281,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     /** Refuses a commit that PostgreSQL would turn into a rollback. Call it last. */
     public void requireNoFailedStatement() {
-        if ((writes > 0 || mustCommit) && hasFailed())
+        if ((hasWritten() || mustCommit) && hasFailed())
             throw new IllegalStateException("A statement has failed, but the work continued. Nothing was committed."
                     + " To go on after an error, roll back to a savepoint.");
     }
@@ -262,7 +291,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     }
 
     boolean hasWritten() {
-        return writes > 0;
+        return !writes.isEmpty();
     }
 
     void changedSettings() {
@@ -285,9 +314,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         beforeEach = null;
         if (isEmpty()) return;
         before.run();
-        var leaving = List.copyOf(messages.subList(stored, messages.size()));
-        stored = messages.size();
-        strategy().beforeCommit(leaving, lease == null ? source : this);
+        strategy().beforeCommit(writes.takeWaiting(), lease == null ? source : this);
     }
 
     @Override
@@ -306,7 +333,13 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     @Override
     public void committed() {
-        if (stored > 0 && !hasEnded) strategy().committed(List.copyOf(messages));
+        var stored = writes.stored();
+        if (!stored.isEmpty() && !hasEnded) strategy().committed(stored);
+        ended();
+    }
+
+    /** Reports the end of the transaction, with or without a commit. */
+    public void ended() {
         hasEnded = true;
     }
 
@@ -317,7 +350,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     @Override
     public int size() {
-        return messages.size() - stored;
+        return writes.waiting();
     }
 
     @Override
@@ -327,6 +360,6 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     @Override
     public void removeAfter(int size) {
-        if (size() > size) messages.subList(stored + size, messages.size()).clear();
+        writes.keepFirst(size);
     }
 }

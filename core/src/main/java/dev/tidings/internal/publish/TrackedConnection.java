@@ -1,106 +1,114 @@
 package dev.tidings.internal.publish;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.internal.transaction.ForwardingConnection;
 import dev.tidings.spi.DatabaseOutage.Query;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.sql.Wrapper;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that reports its savepoints and settings to the owner of its transaction. Not thread-safe. */
+/** A connection that reports its savepoints, rollbacks and settings to the owner of its transaction. Not thread-safe. */
 public abstract class TrackedConnection extends ForwardingConnection {
-
-    /** Applies only at the start of the SQL or after another match, so never inside a literal. */
-    private static final Pattern COMMAND = Pattern.compile(
-            "(?is)(?:\\s|/\\*.*?\\*/|--[^\\n]*)*+(?:(?<set>savepoint)|(?<release>release)|rollback(?:\\s+\\w+)?\\s+to)"
-                    + "\\s+(?:savepoint\\s+)?(?:\"(?<quoted>[^\"]+)\"|(?<name>[^\\s;]+))\\s*;?");
 
     /** Returns null if no messages depend on this connection. */
     protected abstract @Nullable OwnedTransaction owner();
 
+    /** Returns the only possible result of {@link #owner()} besides null. Cheap enough for each statement. */
+    protected @Nullable OwnedTransaction likelyOwner() {
+        return owner();
+    }
+
+    /** Returns null if the owner needs no report from this connection now. */
+    private @Nullable OwnedTransaction listeningOwner() {
+        var likely = likelyOwner();
+        return likely != null && likely.isListening() ? owner() : null;
+    }
+
+    private void beforeUse() {
+        var owner = likelyOwner();
+        if (owner != null) owner.beforeStatement();
+    }
+
     @Override
     public Savepoint setSavepoint() throws SQLException {
-        return requireNonNull(set(null, () -> target().setSavepoint()));
+        return set(null, () -> target().setSavepoint());
     }
 
     @Override
     public Savepoint setSavepoint(String name) throws SQLException {
-        return requireNonNull(set(name, () -> target().setSavepoint(name)));
+        return set(name, () -> target().setSavepoint(name));
     }
 
-    private @Nullable Savepoint set(@Nullable String name, Query<@Nullable Savepoint> set) throws SQLException {
-        var owner = owner();
-        return owner == null ? set.run() : owner.setSavepoint(name, set);
+    private Savepoint set(@Nullable String name, Query<Savepoint> set) throws SQLException {
+        beforeUse();
+        var owner = listeningOwner();
+        return owner == null ? set.run() : owner.watch().setSavepoint(target(), name, set);
+    }
+
+    @Override
+    public void rollback() throws SQLException {
+        var owner = listeningOwner();
+        if (owner != null) owner.rolledBack();
+        target().rollback();
     }
 
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
-        target().rollback(savepoint);
-        var owner = owner();
-        if (owner != null) owner.rolledBackTo(savepoint);
+        var owner = listeningOwner();
+        if (owner == null) target().rollback(savepoint);
+        else owner.watch().rollBack(target(), savepoint);
     }
 
     @Override
     public void releaseSavepoint(Savepoint savepoint) throws SQLException {
         target().releaseSavepoint(savepoint);
-        var owner = owner();
-        if (owner != null) owner.released(savepoint);
+        var owner = listeningOwner();
+        if (owner != null) owner.watch().released(savepoint);
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     protected <S extends Statement> S statement(Class<S> type, @Nullable String sql, Query<S> create)
             throws SQLException {
-        var statement = create.run();
-        if (sql != null && !COMMAND.matcher(sql).lookingAt() && !isSetting(sql)) return statement;
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
-                    if (method.getName().equals("equals")) return self == arguments[0];
-                    var text = arguments != null && arguments[0] instanceof String given ? given : sql;
-                    var releases =
-                            text != null && method.getName().startsWith("execute") ? report(text) : List.<String>of();
-                    try {
-                        var result = method.invoke(statement, arguments);
-                        for (var name : releases) requireNonNull(owner()).released(name);
-                        return result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getTargetException();
-                    }
-                }));
+        var owner = likelyOwner();
+        if (owner == null) return create.run();
+        owner.beforeStatement();
+        return TrackedObject.of(type, create.run(), sql, this);
+    }
+
+    @Override
+    public DatabaseMetaData getMetaData() throws SQLException {
+        var about = target().getMetaData();
+        return likelyOwner() == null ? about : TrackedObject.of(DatabaseMetaData.class, about, null, this);
+    }
+
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        T inner = target().unwrap(type);
+        unwraps(type);
+        return inner;
+    }
+
+    /** Reports that the application gets an object of the driver. Only those of JDBC's types lead to a rollback. */
+    protected final void unwraps(Class<?> type) {
+        beforeUse();
+        var owner = Wrapper.class.isAssignableFrom(type) ? listeningOwner() : null;
+        if (owner != null) owner.watch().expose(target());
+    }
+
+    final @Nullable Object execute(@Nullable String sql, Query<@Nullable Object> execution) throws SQLException {
+        if (sql == null) return execution.run();
+        var commands = TransactionCommands.in(sql);
+        var owner = commands != null || isSetting(sql) ? listeningOwner() : null;
+        if (owner == null) return execution.run();
+        if (isSetting(sql)) owner.changedSettings();
+        return commands == null ? execution.run() : owner.watch().execute(target(), commands, execution);
     }
 
     private static boolean isSetting(String sql) {
         return sql.stripLeading().regionMatches(true, 0, "set ", 0, 4)
                 || sql.contains("set_config")
                 || sql.contains("SET_CONFIG");
-    }
-
-    /** Returns the savepoints to release. They stay if the SQL fails, and the application may then roll back to them. */
-    private List<String> report(String sql) throws SQLException {
-
-        var releases = new ArrayList<String>();
-        var command = COMMAND.matcher(sql);
-        var owner = command.lookingAt() || isSetting(sql) ? owner() : null;
-        if (owner == null) return releases;
-        if (isSetting(sql)) owner.changedSettings();
-        while (command.lookingAt()) {
-            releases.forEach(owner::released);
-            releases.clear();
-            var quoted = command.group("quoted");
-            var name = quoted != null ? quoted : command.group("name").toLowerCase(Locale.ROOT);
-            if (command.group("set") != null) owner.setSavepoint(name, () -> null);
-            else if (command.group("release") != null) releases.add(name);
-            else owner.rolledBackTo(name);
-            command.region(command.end(), sql.length());
-        }
-        return releases;
     }
 }

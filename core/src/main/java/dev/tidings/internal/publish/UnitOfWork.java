@@ -143,6 +143,10 @@ public final class UnitOfWork implements UsedKeys.Holder {
             return owner.connection();
         }
 
+        public CaughtFailures failures() {
+            return owner.failures();
+        }
+
         /** Drops the messages of further parts while this is set. */
         public void setMuted(boolean isMuted) {
             messages.setMuted(isMuted);

@@ -92,7 +92,7 @@ final class WorkConnection extends TrackedConnection {
 
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
-        return type.isInstance(this) ? type.cast(this) : target().unwrap(type);
+        return type.isInstance(this) ? type.cast(this) : super.unwrap(type);
     }
 
     @Override

@@ -20,7 +20,10 @@ public interface EndedAttempt {
     /** Returns the result. */
     Result result();
 
-    /** Returns the class of the exception, or another reason for the failure; null if nothing failed. */
+    /**
+     * Returns the class of the exception, or another reason for the failure; null if nothing failed. A handled message
+     * has one if Spring's {@code noRollbackFor} or an aspect has swallowed the failure.
+     */
     @Nullable
     String error();
 

@@ -4,6 +4,7 @@ import dev.tidings.spi.monitoring.EndedAttempt;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.Failure;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** The outcome of an {@link Attempt}. */
 public sealed interface AttemptOutcome {
@@ -12,8 +13,13 @@ public sealed interface AttemptOutcome {
      * The message took effect, or needs no handler here. The broker can forget it.
      *
      * @param result {@code HANDLED}, {@code DUPLICATE} or {@code SKIPPED}
+     * @param swallowed a failure of the handler that the application has declared harmless
      */
-    record Done(EndedAttempt.Result result) implements AttemptOutcome {}
+    record Done(EndedAttempt.Result result, @Nullable Throwable swallowed) implements AttemptOutcome {
+        Done(EndedAttempt.Result result) {
+            this(result, null);
+        }
+    }
 
     /** The store has the message now, and this consumer a claim on it. The attempt follows from there. */
     record Stored(Claimed claim) implements AttemptOutcome {}

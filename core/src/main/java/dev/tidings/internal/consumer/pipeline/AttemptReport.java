@@ -52,9 +52,11 @@ public final class AttemptReport {
     public void ended(Attempt attempt, AttemptOutcome outcome, long began) {
         write(attempt, outcome);
         count(outcome);
+        if (outcome instanceof AttemptOutcome.Done done)
+            noteSwallowed(attempt.message().decoded(), done.swallowed());
         if (!listeners.isActive()) return;
         switch (outcome) {
-            case AttemptOutcome.Done(var result) -> tell(attempt, result, null, began);
+            case AttemptOutcome.Done(var result, var swallowed) -> tell(attempt, result, nameOf(swallowed), began);
             case AttemptOutcome.Stored stored -> {} // the attempt follows from the store
             case AttemptOutcome.Wait(var delay, var cause) -> tell(attempt, Result.POSTPONED, nameOf(cause), began);
             case AttemptOutcome.RetryNow(var cause) -> tell(attempt, Result.FAILED, nameOf(cause), began);
@@ -62,17 +64,30 @@ public final class AttemptReport {
         }
     }
 
-    /** Reports messages that were handled in one transaction. */
-    public void handledTogether(List<? extends Message<?>> messages, long began) {
+    /** Reports messages that were handled in one transaction, each with its swallowed failure or null. */
+    public void handledTogether(List<? extends Message<?>> messages, List<@Nullable Throwable> swallowed, long began) {
+        for (int i = 0; i < messages.size(); i++) noteSwallowed(messages.get(i), swallowed.get(i));
         log.debug("handled batch, queue={} messages={}", queue, messages.size());
         counts.handled(messages.size());
         if (!listeners.isActive() || messages.isEmpty()) return;
         var each = Duration.ofNanos((environment.nanoTime() - began) / messages.size());
-        for (var message : messages) listeners.attempted(new Ended(queue, message, 1, Result.HANDLED, null, each));
+        for (int i = 0; i < messages.size(); i++)
+            listeners.attempted(new Ended(queue, messages.get(i), 1, Result.HANDLED, nameOf(swallowed.get(i)), each));
+    }
+
+    private void noteSwallowed(@Nullable Message<?> message, @Nullable Throwable failure) {
+        if (failure == null) return;
+        counts.failed();
+        log.warn(
+                "handled despite a failure, queue={} {}; no retry: {}: {}",
+                queue,
+                message,
+                nameOf(failure),
+                LogText.of(failure));
     }
 
     private void count(AttemptOutcome outcome) {
-        if (outcome instanceof AttemptOutcome.Done(var result) && result == Result.HANDLED) counts.handled(1);
+        if (outcome instanceof AttemptOutcome.Done done && done.result() == Result.HANDLED) counts.handled(1);
         else if (outcome instanceof AttemptOutcome.Failed || outcome instanceof AttemptOutcome.RetryNow)
             counts.failed();
     }
@@ -83,8 +98,8 @@ public final class AttemptReport {
         listeners.attempted(new Ended(queue, message, attempt.number(), result, error, took));
     }
 
-    private static String nameOf(Throwable cause) {
-        return cause.getClass().getName();
+    private static @Nullable String nameOf(@Nullable Throwable cause) {
+        return cause == null ? null : cause.getClass().getName();
     }
 
     private static String errorOf(Failure failure) {
@@ -94,8 +109,8 @@ public final class AttemptReport {
 
     private static void write(Attempt attempt, AttemptOutcome outcome) {
         switch (outcome) {
-            case AttemptOutcome.Done(var result) -> {
-                switch (result) {
+            case AttemptOutcome.Done done -> {
+                switch (done.result()) {
                     case DUPLICATE -> log.debug("skipped duplicate {}", attempt);
                     case SKIPPED -> log.debug("skipped {}; it waits in the store", attempt);
                     default -> log.debug("handled {}", attempt);

@@ -213,6 +213,7 @@ public final class BatchRunner {
     private final class Run {
         private final List<Item> items;
         private final List<Runnable> logLines = new ArrayList<>();
+        private final List<@Nullable Throwable> swallowed = new ArrayList<>(); // for each handled message
         private volatile int failed = NONE; // a handler with a timeout has a thread of its own
 
         Run(List<Item> items) {
@@ -245,7 +246,7 @@ public final class BatchRunner {
             done.addAll(inbound(handled));
             for (var item : handled) receiver.committed(item.message());
             logLines.forEach(Runnable::run);
-            report.handledTogether(messages(handled), began);
+            report.handledTogether(messages(handled), swallowed, began);
             return NONE;
         }
 
@@ -275,6 +276,8 @@ public final class BatchRunner {
                 else new UsedKeys().during(() -> own == null ? handle(item, null, batch) : inOwnSpan(item, own, batch));
                 failed = NONE;
                 handled.addAll(list);
+                var failure = batch.failures().takeOfHandler();
+                while (swallowed.size() < handled.size()) swallowed.add(failure);
             }
             if (!receiver.rememberAll(batch.connection(), messages(handled))) throw new HandledMeanwhileException();
             return handled;

@@ -13,6 +13,7 @@ import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileE
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.internal.publish.OwnedTransaction;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
@@ -21,13 +22,13 @@ import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
 import dev.tidings.spi.store.Failure;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the handler of a message in a transaction, unless the message took effect before. Thread-safe. */
 public final class HandlerRunner {
 
-    private static final AttemptOutcome HANDLED = new AttemptOutcome.Done(Result.HANDLED);
     private static final AttemptOutcome DUPLICATE = new AttemptOutcome.Done(Result.DUPLICATE);
     private static final AttemptOutcome SKIPPED = new AttemptOutcome.Done(Result.SKIPPED);
 
@@ -110,10 +111,13 @@ public final class HandlerRunner {
                 : attempt.message().incoming();
         var handler = (MessageHandler<T>) bound.handler().by(attempt.permit(), incoming);
         var isSettled = new AtomicBoolean();
+        var swallowed = new AtomicReference<@Nullable Throwable>();
         try {
             if (intent != null) call(intent, bound, attempt, content, call);
             MessageHandler<T> once = (current, tx) -> {
                 handler.on(current, tx);
+                swallowed.set(
+                        requireNonNull(OwnedTransaction.behind(tx)).failures().takeOfHandler());
                 isSettled.set(receiver.remember(tx, attempt.message(), message));
             };
             call(once, bound, attempt, content, call);
@@ -123,7 +127,7 @@ public final class HandlerRunner {
         }
         receiver.committed(message);
         if (!isSettled.get()) receiver.settle(attempt.message());
-        return HANDLED;
+        return new AttemptOutcome.Done(Result.HANDLED, swallowed.get());
     }
 
     /** Fetches the keys before the transaction, so that a handler without SQL holds no connection while it runs. */

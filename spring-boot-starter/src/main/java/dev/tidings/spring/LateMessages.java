@@ -1,0 +1,83 @@
+package dev.tidings.spring;
+
+import dev.tidings.Publisher;
+import dev.tidings.Transaction;
+import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.PendingBatch;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The messages of the callbacks after a transaction, such as an {@code AFTER_COMMIT} listener. Their SQL runs on the
+ * connection of the ended transaction, and commits with its return to auto-commit. Spring only logs their exceptions. So
+ * once they have written rows, a refused publish would leave these rows alone, and the messages join them instead. It
+ * belongs to the thread of the transaction.
+ */
+final class LateMessages {
+    private static final Logger log = LoggerFactory.getLogger(Publisher.class);
+
+    static final String ADVICE = "Make the method @Transactional(propagation = REQUIRES_NEW)";
+
+    private final TransactionConnection connection;
+    private final @Nullable PersistenceContext entities;
+
+    private @Nullable OwnedTransaction messages;
+    private boolean mayHaveRows;
+
+    LateMessages(TransactionConnection connection, @Nullable PersistenceContext entities) {
+        this.connection = connection;
+        this.entities = entities;
+    }
+
+    void beforeStatement(@Nullable String sql) {
+        mayHaveRows |= entities == null || sql == null || !sql.stripLeading().regionMatches(true, 0, "select", 0, 6);
+    }
+
+    /** Returns null if a refusal leaves no rows behind, or if the message would belong to entities that nobody saves. */
+    @Nullable
+    Transaction join(Function<Supplier<Connection>, PendingBatch> hold) {
+        if (!mayHaveRows || hasUnsavedEntities()) return null;
+        if (messages != null) return messages;
+        log.warn(
+                "publish after the end of its transaction; a failure can separate the message from its rows. {}",
+                ADVICE);
+        messages = new OwnedTransaction(connection::target, () -> false);
+        hold.apply(messages).release();
+        return messages;
+    }
+
+    private boolean hasUnsavedEntities() {
+        return entities != null && entities.isDirty();
+    }
+
+    /** Only logs a failure, because the caller's own transaction has its outcome already. */
+    void end() {
+        var published = messages;
+        if (published == null) return;
+        try {
+            var open = connection.target();
+            if (!open.getAutoCommit()) {
+                if (published.failures().takeOfPublish() == null) open.commit();
+                else {
+                    open.rollback();
+                    log.error(
+                            "publish failed after the end of its transaction; the listeners' rows are rolled back. {}",
+                            ADVICE);
+                }
+            }
+            published.committed();
+            if (hasUnsavedEntities())
+                log.error(
+                        "publish after the end of its transaction; Spring does not save the changed entities. {}",
+                        ADVICE);
+        } catch (SQLException | RuntimeException e) {
+            log.error("cannot commit the work after the end of a transaction: {}. {}", LogText.of(e), ADVICE);
+        }
+    }
+}
