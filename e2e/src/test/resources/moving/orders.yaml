@@ -1,8 +1,8 @@
 tidings:
   events:
-    - { type: com.acme.Customer, name: customer.created, exchange: customers }
-    - { type: com.acme.Order, name: order.placed, exchange: orders, routing-key: placed }
-    - { type: com.acme.Gift, name: order.gift-added, exchange: orders, routing-key: gift }
+    - { type: com.acme.Customer, name: customer.created, exchange: customers, subject: id }
+    - { type: com.acme.Order, name: order.placed, exchange: orders, routing-key: placed, subject: customerId }
+    - { type: com.acme.Gift, name: order.gift-added, exchange: orders, routing-key: gift, subject: customerId }
   broker:
     priority: 0
     existing-queues: orders.customers, orders.customers.dlq

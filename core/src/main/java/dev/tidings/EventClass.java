@@ -25,7 +25,7 @@ public final class EventClass<T> {
     private final String name;
     private final String version;
     private final Route route;
-    private final Function<? super T, ? extends @Nullable Object> subject;
+    private final @Nullable Function<? super T, ? extends @Nullable Object> subject;
 
     private record Route(@Nullable String exchange, String key, Map<String, String> headers) {}
 
@@ -34,17 +34,17 @@ public final class EventClass<T> {
             String name,
             String version,
             Route route,
-            Function<? super T, ? extends @Nullable Object> subject) {
+            @Nullable Function<? super T, ? extends @Nullable Object> subject) {
         this.type = requireNonNull(type, "type");
         this.name = requireNonNull(name, "name");
         this.version = requireNonNull(version, "version");
         this.route = route;
-        this.subject = requireNonNull(subject, "subject");
+        this.subject = subject;
     }
 
     /** Returns a declaration with a name on the wire. Rules and defaults are those of {@link EventType}. */
     public static <T> EventClass<T> of(Class<T> type, String name) {
-        return new EventClass<>(type, name, "", new Route(null, name, Map.of()), event -> null);
+        return new EventClass<>(type, name, "", new Route(null, name, Map.of()), null);
     }
 
     /** Sets the semantic version, for {@linkplain Upcaster upcasters}. */
@@ -74,7 +74,7 @@ public final class EventClass<T> {
 
     /** Sets the function that returns an event's {@link Subject}, or null for none. Default: no subject. */
     public EventClass<T> subject(Function<? super T, ? extends @Nullable Object> subject) {
-        return new EventClass<>(type, name, version, route, subject);
+        return new EventClass<>(type, name, version, route, requireNonNull(subject, "subject"));
     }
 
     private EventClass<T> with(Route other) {
@@ -107,9 +107,14 @@ public final class EventClass<T> {
         return route.headers();
     }
 
+    /** Returns whether {@link #subject(Function)} has set a function. */
+    public boolean declaresSubject() {
+        return subject != null;
+    }
+
     /** Returns the subject of an object of the declared class, or null. */
     public @Nullable Object subjectOf(Object event) {
-        return subject.apply(type.cast(event));
+        return subject == null ? null : subject.apply(type.cast(event));
     }
 
     /**

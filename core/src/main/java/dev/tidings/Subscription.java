@@ -308,8 +308,11 @@ public interface Subscription {
 
     /**
      * Handles messages with the same subject one after the other, in the queue's order, across all instances. Messages
-     * with different subjects, or without one, are handled at the same time. The broker delivers the queue, or each of
+     * with different subjects are handled at the same time. The broker delivers the queue, or each of
      * its partitions, to one instance at a time. Needs a store.
+     *
+     * <p>Messages without a subject keep their order only within the transaction that published them, and only while
+     * nothing fails or stops.
      *
      * <p>An unreadable message blocks nothing, except that the Kafka record of another program blocks its key.
      * One of an unknown type keeps its place. With {@link Ordering#SKIP}, a message also counts as failed when it has

@@ -27,7 +27,8 @@ public final class MessageType {
             boolean isRequired,
             @Nullable Map<String, String> headers) {}
 
-    record Data(Class<?> type, boolean isEventClass, Function<Object, @Nullable Object> subject) {}
+    record Data(
+            Class<?> type, boolean isEventClass, boolean declaresSubject, Function<Object, @Nullable Object> subject) {}
 
     MessageType(String name, String version, Kind kind, Route route, Data data) {
         this.name = name;
@@ -122,6 +123,11 @@ public final class MessageType {
     /** Returns the headers that {@link dev.tidings.BinaryMode} declares, by name. */
     public Map<String, String> headers() {
         return Objects.requireNonNullElse(route.headers(), Map.of());
+    }
+
+    /** Returns whether the declaration names a subject. A publisher can give a message one anyway. */
+    public boolean declaresSubject() {
+        return data.declaresSubject();
     }
 
     /** Returns the subject of a message with this data, or null if its type has none. */

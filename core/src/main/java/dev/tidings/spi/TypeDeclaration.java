@@ -75,7 +75,9 @@ final class TypeDeclaration {
                 false,
                 DeclaredHeaders.of(declared));
         return new TypeDeclaration(type, MessageType.Kind.EVENT, declared.name(), declared.version(), route)
-                .checked(new MessageType.Data(type, true, declared::subjectOf), placeholders);
+                .checked(
+                        new MessageType.Data(type, true, declared.declaresSubject(), declared::subjectOf),
+                        placeholders);
     }
 
     private static TypeDeclaration of(Class<?> dataClass) {
@@ -120,7 +122,7 @@ final class TypeDeclaration {
     private static MessageType.Data dataOf(Class<?> record) {
         ImmutableData.require(record);
         var accessor = subjectAccessor(record);
-        return new MessageType.Data(record, false, data -> {
+        return new MessageType.Data(record, false, accessor != null, data -> {
             try {
                 return accessor == null ? null : accessor.invoke(data);
             } catch (ReflectiveOperationException e) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
+import dev.tidings.internal.publish.TransactionOrder;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import java.time.Instant;
@@ -50,13 +51,17 @@ final class Records {
 
     /** Chooses the partition as Kafka's own producer does. The record gets the time of sending, for the retention. */
     static ProducerRecord<byte[], byte[]> outgoing(
-            OutgoingMessage message, @Nullable String subject, String topic, int partitions) {
+            OutgoingMessage message, @Nullable String orderedBy, String topic, int partitions) {
         var properties = message.properties();
+        // The key of a transaction only chooses the partition. A compacted topic would keep one record for it.
+        var transaction = Objects.equals(orderedBy, properties.text(TransactionOrder.HEADER)) ? orderedBy : null;
+        var subject = transaction == null ? orderedBy : null;
         var name = subject != null ? subject : properties.messageId();
         var key = name == null ? null : name.getBytes(UTF_8);
         var keyType = message.exchange().isEmpty() ? null : properties.text(Keys.TYPE);
         if (keyType != null && subject != null) key = Keys.numberOf(subject, keyType);
-        int partition = key == null ? 0 : Utils.toPositive(Utils.murmur2(key)) % partitions;
+        var hashed = transaction == null ? key : transaction.getBytes(UTF_8);
+        int partition = hashed == null ? 0 : Utils.toPositive(Utils.murmur2(hashed)) % partitions;
         if (keyType != null && subject == null) key = null; // the id is no number
         var record = new ProducerRecord<byte[], byte[]>(topic, partition, key, message.body());
         var headers = record.headers();

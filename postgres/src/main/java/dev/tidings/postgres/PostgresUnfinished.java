@@ -2,6 +2,7 @@ package dev.tidings.postgres;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.store.Backlog.Place;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -66,7 +67,7 @@ final class PostgresUnfinished {
                 row.getString("message_id"),
                 row.getString("correlation_id"),
                 row.getString("type"),
-                row.getString("subject"),
+                OrderKey.realSubject(row.getString("subject")),
                 row.getString("destination"),
                 requireNonNull(UnhandledColumns.time(row, "since")),
                 finite(row),

@@ -18,6 +18,7 @@ import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.Topology;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.store.Answers;
@@ -109,6 +110,7 @@ public final class Consumers {
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
             if (!parts.broker().capabilities().contains(Broker.Capability.QUEUE_ORDER)) requireOneSource(subscription);
+            warnOfMissingSubjects(subscription);
             if (!subscription.answers().isEmpty() && parts.answers() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " answers commands and needs a store for the answers. Add one: Tidings.builder().store(…).");
@@ -139,6 +141,21 @@ public final class Consumers {
                     subscription.queue());
     }
 
+    private static void warnOfMissingSubjects(QueueSubscription subscription) {
+        if (!subscription.isOrdered() || subscription.jointHandler() != null) return;
+        var types = subscription.types().all().stream()
+                .filter(type -> !type.declaresSubject())
+                .map(MessageType::name)
+                .toList();
+        if (!types.isEmpty())
+            log.warn(
+                    "ordered without a subject, queue={} types={}; unless their publisher sets a subject, only the messages"
+                            + " of one transaction stay in order, and only while nothing fails or stops. Declare the subject"
+                            + " in both services: @Subject in a record, subject for an event class",
+                    subscription.queue(),
+                    types);
+    }
+
     /** The queue for a saga's events is exempt: the tables decide there, and the broker holds its timeouts back. */
     private static void requireOneSource(QueueSubscription subscription) {
         if (!subscription.isOrdered() || subscription.jointHandler() != null) return;
@@ -147,7 +164,10 @@ public final class Consumers {
         if (sources.size() > 1)
             throw new ConfigurationException("Subscription " + subscription.queue()
                     + " is ordered, but this broker has no order between " + String.join(" and ", sources)
-                    + ". Give the types one exchange, or each exchange a subscription of its own.");
+                    + ". If this queue or consumer group has been in use, keep its name, remove ordered, and set its concurrency to 1:"
+                    + " each key then stays in order within its topic, unless a message fails or an instance stops. A second subscription would skip or"
+                    + " repeat records, because it lacks the offsets. Only for a new queue, give the types one exchange, or"
+                    + " each exchange a subscription of its own.");
     }
 
     private static @Nullable PauseWatch watchOf(List<QueueConsumer> consumers, Parts parts) {

@@ -2,8 +2,10 @@ package dev.tidings.internal.consumer;
 
 import dev.tidings.internal.consumer.concurrency.SubjectOrder;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.publish.TransactionOrder;
 import dev.tidings.spi.Environment;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when the deliveries of a consumer reach its handlers. Each kind of order has one. Thread-safe. */
 sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubject, EarlierFirst {
@@ -39,7 +41,14 @@ sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubjec
         private final SubjectOrder<InboundMessage> lines;
 
         private BySubject(Consumer<InboundMessage> workers) {
-            this.lines = new SubjectOrder<>(InboundMessage::subject, InboundMessage::open, workers);
+            this.lines = new SubjectOrder<>(BySubject::lineOf, InboundMessage::open, workers);
+        }
+
+        private static @Nullable String lineOf(InboundMessage message) {
+            var subject = message.subject();
+            return subject != null
+                    ? subject
+                    : TransactionOrder.lineOf(message.incoming().properties());
         }
 
         @Override

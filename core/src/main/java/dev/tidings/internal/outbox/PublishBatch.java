@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.PublishOutcome;
@@ -71,7 +72,7 @@ final class PublishBatch {
         for (var row : rows) {
             if (leases.untilDue(environment.nanoTime()) == 0)
                 leases.renewIfPossible(); // publishing may have taken a long time
-            var subject = row.pending().subject();
+            var subject = OrderKey.realSubject(row.pending().subject());
             if (subject == null) {
                 publish(row);
                 continue;
@@ -184,9 +185,11 @@ final class PublishBatch {
 
     private void confirmed(OutboxRecord row) {
         done.add(row);
-        var next = next(row.pending().subject());
+        var next = next(OrderKey.realSubject(row.pending().subject()));
         if (next != null) publish(next);
-        else following.remove(row.pending().subject()); // a failed row keeps its entry, so that no later row passes it
+        else
+            following.remove(OrderKey.realSubject(
+                    row.pending().subject())); // a failed row keeps its entry, so that no later row passes it
     }
 
     private void failed(OutboxRecord row, PublishOutcome outcome) {
@@ -195,9 +198,9 @@ final class PublishBatch {
     }
 
     private void leaveBehind(OutboxRecord row) {
-        for (var next = next(row.pending().subject());
+        for (var next = next(OrderKey.realSubject(row.pending().subject()));
                 next != null;
-                next = next(row.pending().subject())) behind.add(next);
+                next = next(OrderKey.realSubject(row.pending().subject()))) behind.add(next);
     }
 
     private @Nullable OutboxRecord next(@Nullable String subject) {

@@ -1,5 +1,6 @@
 package dev.tidings.internal.outbox;
 
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.OutboxRecord;
 import java.time.Duration;
@@ -29,7 +30,7 @@ final class PublishRetry {
         var here = new HashSet<OutboxRecord.Key>();
         var behind = new ArrayList<OutboxRecord>();
         for (var row : rows) { // rows of one subject come in the order of their ids
-            var before = row.behind();
+            var before = OrderKey.realSubject(row.pending().subject()) == null ? null : row.behind();
             if (before == null || here.contains(new OutboxRecord.Key(row.lane(), before))) here.add(row.key());
             else behind.add(row);
         }

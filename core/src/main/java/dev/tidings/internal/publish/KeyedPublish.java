@@ -11,7 +11,8 @@ public final class KeyedPublish {
 
     private KeyedPublish() {}
 
-    public static CompletionStage<PublishOutcome> to(Broker broker, PendingMessage pending) {
+    public static CompletionStage<PublishOutcome> to(Broker broker, PendingMessage given) {
+        var pending = TransactionOrder.onWire(given);
         return broker.capabilities().contains(Broker.Capability.KEYS)
                 ? broker.publish(pending.message(), keyOf(pending), pending.mustRoute())
                 : broker.publish(pending.message());
@@ -19,9 +20,11 @@ public final class KeyedPublish {
 
     /** All replies, signals and timeouts of a saga have its correlation id, so a timeout cannot overtake a reply. */
     private static @Nullable String keyOf(PendingMessage pending) {
+        return isForSaga(pending) ? pending.message().properties().correlationId() : pending.subject();
+    }
+
+    static boolean isForSaga(PendingMessage pending) {
         var message = pending.message();
-        return message.exchange().isEmpty() && ReturnAddress.isQueue(message.routingKey())
-                ? message.properties().correlationId()
-                : pending.subject();
+        return message.exchange().isEmpty() && ReturnAddress.isQueue(message.routingKey());
     }
 }

@@ -41,6 +41,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private final PendingWrites writes = new PendingWrites();
     private final RollbackWatch watch = new RollbackWatch(this);
     private final CaughtFailures failures = new CaughtFailures();
+    private final TransactionOrder order = new TransactionOrder();
 
     private @Nullable MessageFactory factory;
     private @Nullable PublishStrategy strategy;
@@ -77,6 +78,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         this.source = source;
         this.framework = framework;
         this.usedKeys = new UsedKeys(source instanceof JoinedConnection);
+        if (source instanceof JoinedConnection(var joined)) order.shareBy(joined);
     }
 
     /** A framework creates the owner when its transaction begins, which may be before Tidings exists. */
@@ -95,6 +97,10 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     public CaughtFailures failures() {
         return failures;
+    }
+
+    TransactionOrder order() {
+        return order;
     }
 
     RollbackWatch watch() {
@@ -154,7 +160,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
                     .map(event -> requireNonNull(factory).message(event, each))
                     .toList();
             var encoded = pending(more);
-            wrote(isMuted ? List.of() : encoded);
+            wrote(isMuted ? List.of() : encoded.stream().map(order::next).toList());
             if (beforeEach != null) release(beforeEach);
             return more.stream().map(Routed::message).toList();
         });

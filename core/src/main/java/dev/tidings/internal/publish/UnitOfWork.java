@@ -159,6 +159,7 @@ public final class UnitOfWork implements UsedKeys.Holder {
 
         /** Runs one part. If it throws, its messages are dropped, and the caller must undo its changes in the database. */
         public <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception {
+            owner.order().restart();
             return run(correlation, tx -> {
                 R result = work.run(tx);
                 owner.framework().writeChanges();

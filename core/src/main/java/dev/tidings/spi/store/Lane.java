@@ -1,5 +1,6 @@
 package dev.tidings.spi.store;
 
+import dev.tidings.internal.text.OrderKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,9 @@ public final class Lane {
      * @param id chooses the lane if there is no subject
      */
     public static int of(@Nullable String subject, String id) {
-        int hash = (subject == null ? id : subject).hashCode(); // the same in every JVM, by its specification
+        var key = OrderKey.in(subject);
+        if (key == null) key = subject == null ? id : subject;
+        int hash = key.hashCode(); // the same in every JVM, by its specification
         hash ^= hash >>> 16; // numbers in a row differ in the lowest bits only
         return Math.floorMod((hash * 0x9E3779B9) >>> 16, COUNT);
     }

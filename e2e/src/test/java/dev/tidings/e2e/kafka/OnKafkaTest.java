@@ -173,6 +173,42 @@ class OnKafkaTest {
                 .hasMessageContaining("no order between fair.events and walk.events");
     }
 
+    @EventType("tide.rose")
+    record Rose(@Subject String beach, int number) {}
+
+    @EventType("wind.turned")
+    record Turned(@Subject String beach, int number) {}
+
+    @Test
+    void the_advice_for_an_order_over_two_topics_neither_skips_nor_repeats_records() {
+        var both = Subscription.of("weather")
+                .on(
+                        Rose.class,
+                        (message, tx) -> handled.add("tide " + message.data().number()))
+                .on(
+                        Turned.class,
+                        (message, tx) -> handled.add("wind " + message.data().number()));
+        try (var tidings = started(service().subscribe(both))) {
+            for (int i = 0; i < 20; i++) {
+                tidings.publisher().publishAll(List.of(new Rose("north", i), new Turned("north", i)));
+                if (i != 9) continue;
+                await().until(() -> handled.size() == 20);
+                tidings.stopConsuming();
+            }
+        }
+        handled.clear();
+        assertThatThrownBy(() -> service().subscribe(both.ordered()).build())
+                .hasMessageContaining("keep its name, remove ordered, and set its concurrency to 1");
+
+        try (var unused = started(service().subscribe(both.concurrency(1)))) {
+            await().until(() -> handled.containsAll(List.of("tide 19", "wind 19")) && handled.size() >= 20);
+        }
+
+        for (var topic : List.of("tide ", "wind "))
+            assertThat(handled.stream().filter(each -> each.startsWith(topic)))
+                    .isEqualTo(IntStream.range(10, 20).mapToObj(i -> topic + i).toList());
+    }
+
     @Test
     void a_type_that_is_bound_during_a_deployment_reaches_the_new_version() {
         var before = Subscription.of("fairs").on(Opened.class, (message, tx) -> handled.add("opened"));

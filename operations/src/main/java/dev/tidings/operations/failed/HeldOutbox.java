@@ -2,6 +2,7 @@ package dev.tidings.operations.failed;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.Service;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -99,7 +100,7 @@ public record HeldOutbox(
                 row.getString("source"),
                 row.getString("message_id"),
                 row.getString("type"),
-                row.getString("subject"),
+                OrderKey.realSubject(row.getString("subject")),
                 row.getString("exchange"),
                 row.getString("routing_key"),
                 row.getString("reason"),

@@ -2,6 +2,7 @@ package dev.tidings.operations.find;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.text.StorableText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -91,7 +92,7 @@ public record Hit(
                 place,
                 number,
                 row.getString("id"),
-                row.getString("subject"),
+                OrderKey.realSubject(row.getString("subject")),
                 row.getString("type"),
                 row.getString("queue"),
                 row.getString("state"),

@@ -2,6 +2,7 @@ package dev.tidings.operations.story;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.story.Trace.Table;
@@ -121,7 +122,7 @@ final class WaitingRows {
                         row.getString("message_id"),
                         row.getString("correlation_id"),
                         row.getString("type"),
-                        row.getString("subject"),
+                        OrderKey.realSubject(row.getString("subject")),
                         row.getString("destination"),
                         requireNonNull(time(row, "since")),
                         time(row, "due"),
