@@ -2,7 +2,6 @@ package dev.tidings.json;
 
 import static dev.tidings.json.ClassField.isEmpty;
 
-import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -36,7 +35,7 @@ final class LostValues {
     private final JsonMapper plain;
     private final Map<Member, Integer> passed = new ConcurrentHashMap<>();
     private final Set<Member> losing = ConcurrentHashMap.newKeySet();
-    private final Set<Field> reported = ConcurrentHashMap.newKeySet();
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     private record Member(Class<?> owner, String name) {}
 
@@ -75,6 +74,7 @@ final class LostValues {
     private @Nullable String ofMember(Object owner, Map<?, ?> members, String name) {
         var field = ClassField.of(owner.getClass()).get(name);
         var given = members.get(name);
+        if (field == null && given instanceof List<?> list && !list.isEmpty()) checkGetter(owner, name);
         if (field == null || given == null) return null;
         var value = field.in(owner);
         if (holds(value, given)) return null;
@@ -86,6 +86,25 @@ final class LostValues {
         if (loss == null) passed.merge(member, 1, Integer::sum);
         else losing.add(member);
         return loss;
+    }
+
+    /** Jackson 2 fills a list through its getter, whatever the name of its field. Jackson 3 does not. */
+    private void checkGetter(Object owner, String name) {
+        var getter = "get" + name.replace("_", "");
+        for (var method : owner.getClass().getMethods()) {
+            if (!method.getName().equalsIgnoreCase(getter)) continue;
+            if (passed.merge(new Member(owner.getClass(), method.getName()), 1, Integer::sum) > TRIALS) return;
+            try {
+                if (written(owner).get(name) instanceof List<?> list && list.isEmpty())
+                    report(owner.getClass().getName() + "." + name);
+            } catch (Exception e) {
+                return; // the class is only read
+            }
+        }
+    }
+
+    private Map<?, ?> written(Object owner) throws Exception {
+        return plain.readValue(mapper.writer().write(owner), Map.class);
     }
 
     private static boolean holds(@Nullable Object value, Object json) {
@@ -105,11 +124,15 @@ final class LostValues {
 
     /** Logs each field once. */
     void report(ClassField field) {
-        if (reported.add(field.field()))
+        report(field.toString());
+    }
+
+    private void report(String property) {
+        if (reported.add(property))
             log.warn(
                     "event class does not read back, property={}; a subscriber with this class and mapper gets another value."
                             + " Check its accessors and its type, or mark it with @JsonIgnore",
-                    field);
+                    property);
     }
 
     /** Experiments with one member of one object. */
@@ -160,8 +183,10 @@ final class LostValues {
                             + ". Add @JsonAlias(\"" + name + "\"), or @JsonIgnoreProperties(\"" + name
                             + "\") if you do not need it";
             var value = field.in(owner);
-            Map<?, ?> written = plain.readValue(mapper.writer().write(owner), Map.class);
+            var written = written(owner);
             var shown = field.spellings().stream().filter(written::containsKey).findFirst();
+            // The mapper has another name for it. This value may equal the default, but the next one need not.
+            if (shown.isPresent() && !shown.get().equals(name)) losing.add(new Member(owner.getClass(), name));
             if (shown.isPresent() && Objects.equals(written.get(shown.get()), members.get(name))) return null;
             // Any other value may be meant: a constant, or the result of other fields.
             boolean isUnset = isEmpty(value)

@@ -1,12 +1,16 @@
 package dev.tidings.spring;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.records.ClassGraph;
+import dev.tidings.internal.records.RecordAdvice;
 import dev.tidings.json.EventMapper;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +20,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -131,13 +136,51 @@ final class ApplicationMapper {
         var setting = mapper.rebuild()
                 .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
                 .build();
+        var hasFinal = new ConcurrentHashMap<Class<?>, Boolean>();
         return new EventMapper(mapper::writeValueAsBytes, (json, type) -> {
             try {
-                return setting.readValue(json, type);
+                var set = setting.readValue(json, type);
+                return hasFinal.computeIfAbsent(type, ApplicationMapper::hasFinalFields)
+                        ? onlyIfNeeded(set, mapper, json, type)
+                        : set;
             } catch (JacksonException e) { // a constructor may compute a final field that Jackson cannot read
                 return mapper.readValue(json, type);
             }
         });
+    }
+
+    private static boolean hasFinalFields(Class<?> type) {
+        return ClassGraph.of(type).stream()
+                .filter(part -> !part.isRecord() && !part.isEnum())
+                .flatMap(part -> RecordAdvice.fieldsOf(part).stream())
+                .anyMatch(field -> Modifier.isFinal(field.getModifiers()));
+    }
+
+    /**
+     * Prefers the object of the unchanged mapper, unless it lacks a value. A class may compute its final fields, with
+     * types that JSON does not keep.
+     *
+     * @param set the object whose final fields are set from the JSON
+     * @throws JacksonException if setting them has broken a getter, such as a lazy one of Lombok
+     */
+    private static Object onlyIfNeeded(Object set, JsonMapper mapper, byte[] json, Class<?> type) {
+        Object plain;
+        JsonNode shown;
+        try {
+            plain = mapper.readValue(json, type);
+            shown = mapper.readTree(mapper.writeValueAsBytes(plain));
+        } catch (JacksonException e) {
+            return set;
+        }
+        var given = mapper.readTree(json);
+        if (shown.equals(given)) return plain;
+        return adds(mapper.readTree(mapper.writeValueAsBytes(set)), shown, given) ? set : plain;
+    }
+
+    private static boolean adds(JsonNode set, JsonNode plain, JsonNode given) {
+        if (set.isNull() || set.equals(plain) || (!given.isMissingNode() && plain.equals(given))) return false;
+        if (!set.isObject() || !plain.isObject() || set.size() != plain.size()) return true;
+        return set.propertyNames().stream().anyMatch(name -> adds(set.path(name), plain.path(name), given.path(name)));
     }
 
     private static Object call(Method method, Object mapper, Object... arguments) throws Exception {

@@ -18,10 +18,12 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.tidings.spi.InvalidMessageException;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -214,6 +216,82 @@ class ClassValuesTest {
         assertThat(boot.read(boot.write(new Priced())))
                 .usingRecursiveComparison()
                 .isEqualTo(new Priced());
+    }
+
+    /** As Lombok shapes {@code @Getter(lazy = true)}. */
+    public static class Lazy {
+        private final AtomicReference<Object> cents = new AtomicReference<>();
+
+        public Long getCents() {
+            return (Long) cents.updateAndGet(known -> known == null ? 1990L : known);
+        }
+    }
+
+    public static class Derived {
+        public final long id;
+        public final Map<String, Object> keys;
+
+        @JsonCreator
+        Derived(@JsonProperty("id") long id) {
+            this.id = id;
+            this.keys = Map.of("id", id);
+        }
+    }
+
+    @Test
+    void a_lazy_getter_computes_its_value() {
+        var read = (Lazy) handling(Lazy.class, BOOT_4).read("{\"cents\":1990}");
+
+        assertThat(read.getCents()).isEqualTo(1990);
+    }
+
+    @Test
+    void a_final_field_keeps_the_value_that_its_constructor_computes() {
+        var boot = handling(Derived.class, BOOT_4);
+
+        assertThat(((Derived) boot.read(boot.write(new Derived(7)))).keys).containsEntry("id", 7L);
+    }
+
+    public static class Notes {
+        public final List<String> lines = new ArrayList<>();
+    }
+
+    @Test
+    void a_null_leaves_a_final_list_empty() {
+        assertThat(((Notes) handling(Notes.class, BOOT_4).read("{\"lines\":null}")).lines)
+                .isEmpty();
+    }
+
+    public static class Payment {
+        public Currency paidIn = Currency.getInstance("EUR");
+    }
+
+    @Test
+    void a_lost_value_is_refused_after_many_messages_with_the_default() {
+        var boot = handling(Payment.class, BOOT_4);
+        for (int i = 0; i < 20; i++) boot.read("{\"paid_in\":\"EUR\"}");
+
+        assertRefused(boot, "{\"paid_in\":\"USD\"}", "Payment.paidIn");
+    }
+
+    public static class Cart {
+        private final List<String> itemList = new ArrayList<>();
+
+        public List<String> getItems() {
+            return itemList;
+        }
+    }
+
+    @Test
+    void a_list_that_only_jackson_2_fills_through_its_getter_is_reported() {
+        var json = "{\"items\":[\"tea\"],\"others\":[1]}";
+        handling(Cart.class, JACKSON_2).read(json);
+        assertThat(warnings.take()).isEmpty();
+
+        var boot = handling(Cart.class, BOOT_4);
+        for (int i = 0; i < 3; i++) boot.read(json);
+
+        assertThat(warnings.take()).singleElement().asString().contains("Cart.items");
     }
 
     public static class Gift extends Order {
