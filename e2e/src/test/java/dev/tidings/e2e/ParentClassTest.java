@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.MessageHandler;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** The handler of a class or an interface also gets the declared types below it. */
 class ParentClassTest {
@@ -162,6 +166,41 @@ class ParentClassTest {
         publisher.publish(new OrderEvent(), PublishOptions.none().routingKey("order.eu"));
 
         assertSeen("parent Placed", "parent OrderEvent");
+    }
+
+    @Test
+    void a_concrete_parent_warns_of_its_subclasses_until_the_subscription_chooses() {
+        var log = (Logger) LoggerFactory.getLogger(Subscription.class);
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        log.addAppender(lines);
+        try {
+            start(Subscription.of("warn.unasked").on(OrderEvent.class, noting("unasked")), ORDER, PLACED);
+            start(
+                    Subscription.of("warn.without")
+                            .on(OrderEvent.class, noting("without"))
+                            .routingKeys(OrderEvent.class, "order.changed"),
+                    ORDER,
+                    PLACED);
+            start(
+                            Subscription.of("warn.with")
+                                    .on(OrderEvent.class, noting("with"))
+                                    .on(Placed.class, noting("with")),
+                            ORDER,
+                            PLACED)
+                    .publishAll(List.of(new Placed(), new OrderEvent()));
+        } finally {
+            log.detachAppender(lines);
+        }
+
+        assertSeen("unasked Placed", "unasked OrderEvent", "without OrderEvent", "with Placed", "with OrderEvent");
+        assertThat(lines.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.contains("queue=warn."))
+                .singleElement()
+                .asString()
+                .contains("warn.unasked", "order.placed", "routingKeys");
     }
 
     @Test

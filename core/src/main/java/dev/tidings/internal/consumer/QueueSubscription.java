@@ -192,6 +192,7 @@ public final class QueueSubscription implements Subscription {
     private QueueSubscription inheriting(MessageType type, Class<?> parent) {
         var bindings = reach.bindings().inheriting(type, parent);
         if (bindings == null) return this;
+        bindings.warnOfUnasked(type, parent, queue);
         return with(type.javaClass(), requireNonNull(handlers.get(parent)))
                 .with(bindings)
                 .with(settings.bare(bareRules().inheriting(type.javaClass(), parent)));

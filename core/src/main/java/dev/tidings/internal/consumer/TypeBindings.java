@@ -7,6 +7,7 @@ import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.text.Placeholders;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,19 @@ record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen) {
         var fitting = keys.stream().filter(declared::overlaps).toList();
         if (fitting.isEmpty()) return null;
         return declared.hasWildcard() ? and(Map.of(type.javaClass(), fitting)) : this;
+    }
+
+    /** A class may extend a concrete event only to reuse its fields. A saga has neither of the advised settings. */
+    void warnOfUnasked(MessageType subtype, Class<?> parent, String queue) {
+        if (Modifier.isAbstract(parent.getModifiers()) || chosen.containsKey(parent) || queue.startsWith("saga."))
+            return;
+        log.warn(
+                "handler also gets a subclass, queue={} parent={} type={}; if the handler causes this type, it loops without end."
+                        + " Add a handler for the subclass to this queue, which may be empty. Or, before the queue is"
+                        + " bound to the subclass, name the parent's key in routingKeys",
+                queue,
+                parent.getName(),
+                subtype.name());
     }
 
     /** Returns none for a type that goes straight to a queue. */
