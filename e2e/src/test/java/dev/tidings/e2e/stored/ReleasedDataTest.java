@@ -170,6 +170,11 @@ class ReleasedDataTest {
 
         try (var tidings = application().build()) {
             tidings.start();
+            // A timeout that comes late is scheduled once more. Skip that half minute.
+            var grace = " where due_at between now() and now() + interval '1 minute' and routing_key like '%customs%'";
+            await().until(() -> sql.count("tidings.scheduled" + grace) > 0
+                    || sql.texts(sagas).contains("expiring COMPENSATED"));
+            sql.run("update tidings.scheduled set due_at = now()" + grace);
             await().untilAsserted(() -> assertThat(sql.texts(sagas))
                     .containsExactlyInAnyOrder(
                             "expiring COMPENSATED", "sleeping COMPLETED", "uninspected RUNNING", "unpaid RUNNING"));
