@@ -15,7 +15,7 @@ jobs:
   command:
     name: ${{ matrix.command }}
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ contains(matrix.command, '--release') && 150 || 60 }}
+    timeout-minutes: ${{ contains(matrix.command, '--release') && 180 || 60 }}
     # With CI set, the tests demand the servers of Debian 12. The launcher installs them.
     container:
       image: debian:12
@@ -40,7 +40,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
-          # The rehearsal of an upgrade builds earlier releases.
+          # The rehearsal of an upgrade builds earlier releases, and the group "previous" runs the tests of the last one.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5

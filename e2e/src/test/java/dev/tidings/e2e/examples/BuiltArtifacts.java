@@ -30,6 +30,15 @@ public final class BuiltArtifacts {
      * packaged, as in {@code mvn verify}.
      */
     public static Path installIn(Path directory) throws IOException, InterruptedException {
+        return installExcept(NO_LIBRARIES, directory);
+    }
+
+    /** Like {@link #installIn}, with the jar of the operator's tool. */
+    public static Path installWithToolIn(Path directory) throws IOException, InterruptedException {
+        return installExcept(List.of("bom"), directory);
+    }
+
+    private static Path installExcept(List<String> leftOut, Path directory) throws IOException, InterruptedException {
         var repository = Tools.emptied(directory);
         link(Tools.REPOSITORY, repository, "dev");
         link(Tools.REPOSITORY.resolve("dev"), repository.resolve("dev"), "tidings");
@@ -37,7 +46,7 @@ public final class BuiltArtifacts {
         var bom = Tools.ROOT.resolve("bom/pom.xml");
         var version = version();
         var modules = firstGroups(MODULE, bom).stream()
-                .filter(module -> !NO_LIBRARIES.contains(module))
+                .filter(module -> !leftOut.contains(module))
                 .toList();
         Files.copy(bom, place(repository, "bom", version, "pom"));
         try (var lock = FileChannel.open(Path.of("target", "flatten.lock"), CREATE, WRITE)) {
@@ -50,7 +59,7 @@ public final class BuiltArtifacts {
         return repository;
     }
 
-    static String version() throws IOException {
+    public static String version() throws IOException {
         return firstGroups(VERSION, Tools.ROOT.resolve("bom/pom.xml")).getFirst();
     }
 
