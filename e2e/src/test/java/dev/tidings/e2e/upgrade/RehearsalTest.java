@@ -86,19 +86,19 @@ class RehearsalTest {
 
             assertThat(stage.start("new", Program.current(WholeShop.class))).doesNotContain(oldJars);
             migrateFurther(stage);
-            nextPhase(stage, copies, "old", "new");
+            nextPhase(stage, release, copies, "old", "new");
             stage.stop("old");
-            nextPhase(stage, copies, "new");
+            nextPhase(stage, release, copies, "new");
 
             assertThat(stage.start("old again", previousShop)).contains(oldJars);
-            nextPhase(stage, copies, "new", "old again");
+            nextPhase(stage, release, copies, "new", "old again");
             stage.kill("new");
-            nextPhase(stage, copies, "old again");
+            nextPhase(stage, release, copies, "old again");
 
             assertThat(stage.start("old on new jars", previousShop.onCurrentJars()))
                     .doesNotContain(oldJars);
             stage.stop("old again");
-            nextPhase(stage, copies, "old on new jars");
+            nextPhase(stage, release, copies, "old on new jars");
 
             stage.finish(List.of("shop"), List.of("due", "projected"));
         }
@@ -175,12 +175,14 @@ class RehearsalTest {
                 assertThat(stage.ledger().rows("select placed from control")).containsExactly(String.valueOf(orders)));
     }
 
-    private static void nextPhase(Stage stage, String copies, String... instances) throws Exception {
+    private static void nextPhase(Stage stage, Release release, String copies, String... instances) throws Exception {
+        // From preview 4 on, one relay may hold all lanes.
+        int fewestRelays = List.of(Release.SECOND, Release.THIRD).contains(release) ? instances.length : 1;
         var ledger = stage.ledger();
         stage.eventually(
                 () -> assertThat(ledger.rows("select distinct owner from shop.outbox_lane where expires_at > now()"))
                         .as("relays with lanes")
-                        .hasSameSizeAs(instances));
+                        .hasSizeBetween(fewestRelays, instances.length));
         ledger.nextPhase();
         deliverAgain(stage, copies);
         stage.eventually(() -> assertThat(instances)
