@@ -204,6 +204,18 @@ class ParentClassTest {
     }
 
     @Test
+    void the_handler_of_a_concrete_class_does_not_get_the_subclass_that_it_publishes() {
+        var enriching = Subscription.of("enriching").concurrency(1).on(OrderEvent.class, (message, tx) -> {
+            noting("parent").on(message.withData(message.data()), tx);
+            tx.publish(new Placed());
+        });
+        start(Subscription.of("audit").on(OrderEvent.class, noting("audit")), ORDER, PLACED);
+        start(enriching, ORDER, PLACED).publish(new OrderEvent());
+
+        assertSeen("parent OrderEvent", "audit OrderEvent", "audit Placed");
+    }
+
+    @Test
     void another_major_version_is_no_subtype_because_publishers_send_both() {
         start(on(Placed.class), PLACED, EventClass.of(Express.class, "order.placed.v2"))
                 .publishAll(List.of(new Express(), new Placed()));

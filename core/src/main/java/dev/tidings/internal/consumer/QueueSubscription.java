@@ -25,8 +25,10 @@ import dev.tidings.internal.consumer.pipeline.PatternHandlings;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -180,7 +182,21 @@ public final class QueueSubscription implements Subscription {
         var subtypes = new Subtypes(known, handlers.keySet());
         for (var type : subtypes.all())
             if (!goesElsewhere(type)) resolved = resolved.inheriting(type, subtypes.handledAs(type, queue));
-        return resolved;
+        return resolved.withoutOwnSubtypes(handlers.keySet());
+    }
+
+    private QueueSubscription withoutOwnSubtypes(Collection<Class<?>> named) {
+        var guarded = new LinkedHashMap<>(handlers);
+        for (var parent : named) {
+            var handling = requireNonNull(handlers.get(parent));
+            List<Class<?>> inherited = handlers.keySet().stream()
+                    .filter(type -> !named.contains(type) && handling.equals(handlers.get(type)))
+                    .toList();
+            if (inherited.isEmpty() || Modifier.isAbstract(parent.getModifiers())) continue;
+            var wrapped = new OwnSubtypes(queue, inherited).around(handling);
+            guarded.replaceAll((type, each) -> each.equals(handling) ? wrapped : each);
+        }
+        return new QueueSubscription(queue, guarded, patterns, settings, reach);
     }
 
     /** Returns whether a type goes straight to another queue, or to a handler for a pattern. */

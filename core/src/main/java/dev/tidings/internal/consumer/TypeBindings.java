@@ -54,7 +54,7 @@ record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen) {
         if (Modifier.isAbstract(parent.getModifiers()) || chosen.containsKey(parent) || queue.startsWith("saga."))
             return;
         log.warn(
-                "handler also gets a subclass, queue={} parent={} type={}; if the handler causes this type, it loops without end."
+                "handler also gets a subclass, queue={} parent={} type={}; if the handler causes this type through another handler, it loops without end."
                         + " Add a handler for the subclass to this queue, which may be empty. Or, before the queue is"
                         + " bound to the subclass, name the parent's key in routingKeys",
                 queue,
