@@ -243,6 +243,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The compiler looks for the annotations of Resilience4j. -->
+      <groupId>com.google.code.findbugs</groupId>
+      <artifactId>jsr305</artifactId>
+      <version>3.0.2</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
       <version>3.19.40</version>

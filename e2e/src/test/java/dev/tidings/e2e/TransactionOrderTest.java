@@ -24,6 +24,7 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The order of the messages that one transaction publishes without a subject, on each transport. */
 @Tag("faults")
@@ -127,7 +130,10 @@ class TransactionOrderTest {
                 else
                     try (var connection = pool.getConnection()) {
                         connection.setAutoCommit(false);
-                        for (var half : halves) tidings.join(connection).publish(half);
+                        for (var half : halves)
+                            new JdbcTemplate(new SingleConnectionDataSource(connection, true))
+                                    .execute((Connection wrapper) ->
+                                            tidings.join(wrapper).publish(half));
                         connection.commit();
                     }
             }

@@ -26,6 +26,7 @@ final class ConsumingLifecycle implements SmartLifecycle {
                     "Tidings cannot consume again after a stop. Close this context, and create a new one.");
         methods.requireComplete();
         methods.all().forEach(SubscribeMethod::requireReachable);
+        methods.watchRetries();
         tidings.start();
         running = true;
     }

@@ -4,6 +4,7 @@ import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.publish.RestorePoint;
 import dev.tidings.internal.transaction.PostgresDriver;
 import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.spi.DatabaseOutage;
@@ -96,6 +97,8 @@ final class DeclaredTransaction implements MethodHandler, TransactionSettings.De
         var factory = new ProxyFactory(tx);
         factory.addAdvice((MethodInterceptor) call -> {
             if (call.getArguments().length == 0) return call.proceed();
+            var owner = AdvisedCall.ownerOf(tx);
+            if (owner != null) owner.restorePoints().forEach(RestorePoint::withoutSavepoint); // they end with the mode
             statement.execute(LEAVE);
             var result = call.proceed();
             statement.execute(ENTER);

@@ -44,6 +44,12 @@ final class HoldInTransactions implements BeanPostProcessor {
         }
 
         @Override
+        public void beforeRollback(TransactionExecution transaction) {
+            var current = SpringTransaction.ofThread();
+            if (current != null && current.is(transaction)) current.get().ended();
+        }
+
+        @Override
         public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
             SpringTransaction.afterCallbacks(manager, transaction);
         }

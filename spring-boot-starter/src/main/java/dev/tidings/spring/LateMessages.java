@@ -3,7 +3,9 @@ package dev.tidings.spring;
 import dev.tidings.Publisher;
 import dev.tidings.Transaction;
 import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.publish.TransactionCommands;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.PendingBatch;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,6 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /**
  * The messages of the callbacks after a transaction, such as an {@code AFTER_COMMIT} listener. Their SQL runs on the
@@ -25,24 +30,41 @@ final class LateMessages {
     static final String ADVICE = "Make the method @Transactional(propagation = REQUIRES_NEW)";
 
     private final TransactionConnection connection;
+    private final TransactionStatus transaction;
     private final @Nullable PersistenceContext entities;
 
     private @Nullable OwnedTransaction messages;
     private boolean mayHaveRows;
 
-    LateMessages(TransactionConnection connection, @Nullable PersistenceContext entities) {
+    LateMessages(
+            TransactionConnection connection, TransactionStatus transaction, @Nullable PersistenceContext entities) {
+        this.transaction = transaction;
         this.connection = connection;
         this.entities = entities;
     }
 
-    void beforeStatement(@Nullable String sql) {
-        mayHaveRows |= entities == null || sql == null || !sql.stripLeading().regionMatches(true, 0, "select", 0, 6);
+    void beforeStatement(String sql) {
+        mayHaveRows |= !TransactionCommands.begins(sql, "select");
+    }
+
+    /** A pool without auto-commit rolls the rows back. Spring has no public way to tell. */
+    private boolean hasLastingRows() throws SQLException {
+        var open = connection.target();
+        if (open.getAutoCommit()) return mayHaveRows;
+        var fields = new DirectFieldAccessor(((DefaultTransactionStatus) transaction).getTransaction());
+        var restores = "mustRestoreAutoCommit";
+        if (!fields.isReadableProperty(restores) || !Boolean.TRUE.equals(fields.getPropertyValue(restores)))
+            return false;
+        try (var statement = open.prepareStatement("select pg_current_xact_id_if_assigned() is not null");
+                var row = statement.executeQuery()) {
+            return row.next() && row.getBoolean(1);
+        }
     }
 
     /** Returns null if a refusal leaves no rows behind, or if the message would belong to entities that nobody saves. */
     @Nullable
     Transaction join(Function<Supplier<Connection>, PendingBatch> hold) {
-        if (!mayHaveRows || hasUnsavedEntities()) return null;
+        if (!DatabaseOutage.ask(this::hasLastingRows) || hasUnsavedEntities()) return null;
         if (messages != null) return messages;
         log.warn(
                 "publish after the end of its transaction; a failure can separate the message from its rows. {}",

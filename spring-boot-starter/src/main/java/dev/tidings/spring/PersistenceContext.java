@@ -49,6 +49,21 @@ record PersistenceContext(EntityManager manager) {
         return true;
     }
 
+    /** True if the provider cannot tell. */
+    boolean holdsEntities() {
+        return !(HAS_HIBERNATE && manager.getDelegate() instanceof Session session)
+                || session.getStatistics().getEntityCount() > 0;
+    }
+
+    /** Returns false also if listeners or a cache would hear of the undone changes after the commit. */
+    @SuppressWarnings("removal") // Hibernate 6 has no other way
+    boolean clearAfterRollback() {
+        return clear()
+                && !((SessionImplementor) manager.getDelegate())
+                        .getActionQueue()
+                        .hasAfterTransactionActions();
+    }
+
     /** Lets Hibernate take tracked connections. Those of a lazy data source are tracked anyway. */
     static void trackConnectionsOf(Object bean) {
         if (!(bean instanceof LocalContainerEntityManagerFactoryBean factory)) return;

@@ -163,7 +163,7 @@ final class SpringTransaction
         setCallbacks(kept);
         try {
             point.restore();
-            return entities == null ? !needsFlush : entities.clear();
+            return entities == null ? !needsFlush : entities.clearAfterRollback();
         } finally {
             TransactionSynchronizationUtils.invokeAfterCompletion(later, STATUS_ROLLED_BACK);
         }
@@ -207,6 +207,10 @@ final class SpringTransaction
         return entities != null;
     }
 
+    boolean holdsEntities() {
+        return entities != null && entities.holdsEntities();
+    }
+
     /** A callback may hold entities or a cache, or write something that the next message must see. */
     @Override
     public boolean clear() {
@@ -217,13 +221,13 @@ final class SpringTransaction
     @Override
     public void afterCommit() {
         owner.committed();
-        if (connection != null) connection.completed(entities);
+        if (connection != null) connection.completed(status, entities);
     }
 
     @Override
     public void afterCompletion(int outcome) {
         owner.ended();
-        if (connection != null) connection.completed(entities);
+        if (connection != null) connection.completed(status, entities);
     }
 
     static void afterCallbacks(TransactionManager manager, TransactionExecution transaction) {

@@ -54,18 +54,17 @@ final class SubscribeMethod implements MethodHandler {
     private final String beanName;
     private final Class<?> beanClass;
     private final Method method;
-    private final MethodAspects aspects;
     private final List<Argument> arguments;
     private final Class<?> type;
     private final boolean hasOwnTransactional;
     private final boolean takesList;
+    private volatile @Nullable Object watched;
 
     private SubscribeMethod(BeanFactory beans, String beanName, Class<?> beanClass, Method method) {
         this.beans = beans;
         this.beanName = beanName;
         this.beanClass = beanClass;
         this.method = method;
-        this.aspects = new MethodAspects(method, beanClass);
         var annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
         this.hasOwnTransactional = annotations.isPresent(Transactional.class)
                 || annotations.isPresent("jakarta.transaction.Transactional");
@@ -106,7 +105,9 @@ final class SubscribeMethod implements MethodHandler {
     /** @throws ConfigurationException if a proxy hides the method */
     void requireReachable() {
         var bean = beans.getBean(beanName);
-        if (!(bean instanceof ScopedObject)) aspects.watch(bean); // before other threads call the proxy
+        new OtherAnnotations(method, beanClass).check(bean, beans.containsBean("tidingsSpringEvents"));
+        AspectWatch.addTo(bean, true);
+        watched = bean;
         try {
             AopUtils.selectInvocableMethod(method, bean.getClass());
         } catch (IllegalStateException e) {
@@ -115,14 +116,14 @@ final class SubscribeMethod implements MethodHandler {
     }
 
     @Override
+    @SuppressWarnings({"ReferenceEquality", "try"}) // equal proxies have their own advisors
     public void on(List<Message<Object>> messages, Transaction tx) throws Exception {
-        aspects.call(beans.getBean(beanName), messages.size(), tx, bean -> invoke(bean, messages, tx));
-    }
-
-    private void invoke(Object bean, List<Message<Object>> messages, Transaction tx) throws Exception {
+        var bean = beans.getBean(beanName);
+        if (bean instanceof ScopedObject scoped) bean = scoped.getTargetObject();
+        if (bean != watched) AspectWatch.addTo(bean, true);
         var invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         invocable.setAccessible(true);
-        try {
+        try (var unused = AspectWatch.Handling.begin(method, messages.size(), tx)) {
             invocable.invoke(bean, argumentsOf(messages, tx));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error error) throw error;

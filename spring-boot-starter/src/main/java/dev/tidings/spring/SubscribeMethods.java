@@ -48,6 +48,12 @@ record SubscribeMethods(ConfigurableListableBeanFactory beans, List<SubscribeMet
         });
     }
 
+    /** A handler may call any bean. Call this after the beans of the handlers have their own watch. */
+    void watchRetries() {
+        if (!all.isEmpty())
+            for (var name : beans.getSingletonNames()) AspectWatch.addTo(beans.getSingleton(name), false);
+    }
+
     private static Map<String, Class<?>> candidates(ConfigurableListableBeanFactory beans) {
         var classes = new LinkedHashMap<String, Class<?>>();
         for (var beanName : beans.getBeanNamesForType(Object.class, true, false)) {

@@ -1,5 +1,7 @@
 package dev.tidings.spring;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
@@ -11,9 +13,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
  * Turns off the {@code @EventListener} of a {@link Subscribe} method. With {@code tidings.spring-events}, the method
@@ -37,6 +41,13 @@ record SubscribedListeners(BeanFactory beans) implements EventListenerFactory, O
             throw new ConfigurationException(
                     "@Subscribe method " + name + " is also an event listener, so it would get"
                             + " published events twice. Give the classes of tidings.local-events a listener method of their own.");
+        var listener = requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class));
+        var phased = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
+        if (!listener.condition().isEmpty()
+                || (phased != null && !phased.phase().name().endsWith("_COMMIT")))
+            throw new ConfigurationException(
+                    "@Subscribe method " + name + " gets each committed event, whatever the condition"
+                            + " or the phase of its listener annotation says. Remove one of the two annotations.");
         log.warn(
                 "the listener annotation of {} is ignored, because its @Subscribe gets the same events. Remove it",
                 name);

@@ -4,11 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.publish.OwnedTransaction;
 import dev.tidings.internal.publish.TrackedConnection;
-import dev.tidings.spi.DatabaseOutage.Query;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +53,8 @@ final class TransactionConnection extends TrackedConnection implements Connectio
     }
 
     /** Spring keeps the connection on the thread for the callbacks that follow. */
-    void completed(@Nullable PersistenceContext entities) {
-        if (late == null) late = new LateMessages(this, entities);
+    void completed(TransactionStatus transaction, @Nullable PersistenceContext entities) {
+        if (late == null) late = new LateMessages(this, transaction, entities);
     }
 
     /** Returns null unless the thread runs the callbacks after a transaction of this database. */
@@ -140,9 +138,8 @@ final class TransactionConnection extends TrackedConnection implements Connectio
     }
 
     @Override
-    protected <S extends Statement> S statement(Class<S> type, @Nullable String sql, Query<S> create)
-            throws SQLException {
-        if (late != null) late.beforeStatement(sql);
-        return super.statement(type, sql, create);
+    protected void beforeUse(@Nullable String sql) {
+        if (late != null && sql != null) late.beforeStatement(sql);
+        super.beforeUse(sql);
     }
 }

@@ -183,19 +183,20 @@ final class TransactionalPublisher implements Transaction, UsedKeys.Holder {
     }
 
     private static IllegalStateException noTransaction(String call, String end) {
-        return new IllegalStateException(
-                call + ": this thread has no transaction that can write, so the message cannot be stored. " + advice()
-                        + end);
+        return new IllegalStateException(call
+                + ": this thread has no transaction that can write, so the message cannot be stored. " + advice(end));
     }
 
     /** After the end of a transaction, a method with the default propagation still joins it. */
-    private static String advice() {
+    private static String advice(String end) {
         var current = SpringTransaction.ofThread();
         if (current == null
                 ? TransactionSynchronizationManager.isActualTransactionActive() || hasEndedTransaction()
-                : current.isCommitting()) return LateMessages.ADVICE;
+                : current.isCommitting())
+            return LateMessages.ADVICE + ", with all its writes. Tidings.publisher() fits only if it writes nothing.";
         return "Make the method @Transactional"
-                + (TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? " without readOnly" : "");
+                + (TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? " without readOnly" : "") + end
+                + " A @TransactionalEventListener needs propagation = REQUIRES_NEW.";
     }
 
     /** The end of a method that has joined an ended transaction clears Spring's flag, but not the resources. */

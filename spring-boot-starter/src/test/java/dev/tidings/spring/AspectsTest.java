@@ -2,6 +2,7 @@ package dev.tidings.spring;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
@@ -11,6 +12,7 @@ import dev.tidings.spi.monitoring.EndedAttempt;
 import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
+import io.github.resilience4j.bulkhead.annotation.Bulkhead;
 import io.github.resilience4j.retry.RetryConfig;
 import io.github.resilience4j.retry.RetryRegistry;
 import io.github.resilience4j.retry.annotation.Retry;
@@ -19,11 +21,16 @@ import io.github.resilience4j.spring6.fallback.FallbackExecutor;
 import io.github.resilience4j.spring6.retry.configure.RetryAspect;
 import io.github.resilience4j.spring6.retry.configure.RetryConfigurationProperties;
 import io.github.resilience4j.spring6.spelresolver.SpelResolver;
+import io.github.resilience4j.timelimiter.annotation.TimeLimiter;
+import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +38,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.NameMatchMethodPointcut;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -40,6 +50,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.EnableAspectJAutoProxy;
 import org.springframework.context.annotation.Scope;
@@ -47,7 +58,11 @@ import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Aspects that repeat a handler, or keep its exception from Tidings. */
 @Tag("faults")
@@ -64,7 +79,17 @@ class AspectsTest {
     private final List<String> attempts = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
-    @ValueSource(classes = {BySpring.class, ByResilience4j.class, InScope.class})
+    @ValueSource(
+            classes = {
+                BySpring.class,
+                ByResilience4j.class,
+                InScope.class,
+                Nested.class,
+                ByCalledBean.class,
+                FailingAfterwards.class,
+                InOwnTransactions.class,
+                ByInterceptor.class
+            })
     void a_repeated_call_takes_effect_once_within_one_attempt(Class<?> handler) {
         handleTen(application(handler), Backoff.none());
 
@@ -105,10 +130,30 @@ class AspectsTest {
 
     @Test
     void operators_see_a_message_for_which_an_aspect_skips_the_method(CapturedOutput log) {
-        handleTen(application(Cached.class), Backoff.none());
+        handleTen(application(Skipped.class), Backoff.none());
 
-        assertThat(attempts).hasSize(10).containsOnlyOnce("HANDLED null");
-        assertThat(log).contains("An aspect has not called " + Cached.class.getName());
+        assertThat(attempts).hasSize(10).doesNotContain("HANDLED null");
+        assertThat(log).contains("An aspect has not called " + Handler.class.getName());
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Cached.class, TimeLimited.class, OnOtherThreads.class})
+    void an_aspect_that_would_keep_messages_from_the_method_is_refused(Class<?> handler) {
+        application(handler).run(context -> assertThat(context).getFailure().hasStackTraceContaining("Remove it"));
+    }
+
+    @Test
+    void the_entities_of_an_outer_aspect_stay_managed() {
+        database.run(Ledger.TABLE);
+
+        handleTen(
+                Ledger.withJpa(application(Audited.class)),
+                Backoff.fixed(Duration.ofMillis(1)).attempts(2));
+
+        assertThat(database.berths()).hasSize(10).containsExactlyInAnyOrderElementsOf(harbour.entries());
+        assertThat(database.texts("select balance::text from ledger"))
+                .hasSize(10)
+                .containsOnly("1");
     }
 
     private ApplicationContextRunner application(Class<?> handler) {
@@ -155,6 +200,20 @@ class AspectsTest {
             return new RetryAspect(new RetryConfigurationProperties(), registry, List.of(), fallbacks, literal, null);
         }
 
+        /** Lets a handler choose an advice of its own. */
+        @Bean
+        @SuppressWarnings("NullAway") // a void method returns null
+        static Advisor ownAdvice() {
+            var pointcut = new NameMatchMethodPointcut().addMethodName("on");
+            pointcut.setClassFilter(WithAdvice.class::isAssignableFrom);
+            var advisor = new DefaultPointcutAdvisor(pointcut, (MethodInterceptor) call -> {
+                ((WithAdvice) requireNonNull(call.getThis())).around(call);
+                return null;
+            });
+            advisor.setOrder(0);
+            return advisor;
+        }
+
         @Bean
         static CacheManager caches() {
             return new ConcurrentMapCacheManager();
@@ -173,7 +232,12 @@ class AspectsTest {
             this.isUndeclared = isUndeclared;
         }
 
-        void assign(ShipSighted ship) {
+        @Retryable(delay = 0)
+        public void assignWithRetry(ShipSighted ship) {
+            assign(ship);
+        }
+
+        public void assign(ShipSighted ship) {
             jdbc.sql("insert into berth values (?)").param(ship.name()).update();
             publisher.publish(isUndeclared ? new ProgramRunner.Undeclared() : new LogWritten(ship.name()));
             if (failed.add(ship.name())) throw new IllegalStateException("the first call fails");
@@ -182,11 +246,15 @@ class AspectsTest {
 
     static class Handler {
         @Autowired
-        private @Nullable Berths berths;
+        private @Nullable ApplicationContext context;
+
+        <T> T bean(Class<T> type) {
+            return requireNonNull(context).getBean(type);
+        }
 
         @Subscribe(queue = QUEUE)
         public void on(ShipSighted ship) {
-            requireNonNull(berths).assign(ship);
+            bean(Berths.class).assign(ship);
         }
     }
 
@@ -235,6 +303,96 @@ class AspectsTest {
 
     @Scope(value = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
     static class InScope extends BySpring {}
+
+    static class ByCalledBean extends Handler {
+        @Override
+        public void on(ShipSighted ship) {
+            bean(Berths.class).assignWithRetry(ship);
+        }
+    }
+
+    abstract static class WithAdvice extends Handler {
+        abstract void around(MethodInvocation call) throws Throwable;
+    }
+
+    static class Skipped extends WithAdvice {
+        @Override
+        void around(MethodInvocation call) {}
+    }
+
+    static class ByInterceptor extends WithAdvice {
+        @Override
+        void around(MethodInvocation call) throws Throwable {
+            if (catchThrowable(call::proceed) != null) call.proceed();
+        }
+    }
+
+    static class FailingAfterwards extends WithAdvice {
+        private final Set<Object> failed = ConcurrentHashMap.newKeySet();
+
+        @Override
+        @Retryable(delay = 0)
+        public void on(ShipSighted ship) {
+            super.on(ship);
+        }
+
+        @Override
+        void around(MethodInvocation call) throws Throwable {
+            call.proceed();
+            if (failed.add(requireNonNull(call.getArguments()[0]))) throw new IllegalStateException("the aspect fails");
+        }
+    }
+
+    static class InOwnTransactions extends FailingAfterwards {
+        @Override
+        void around(MethodInvocation call) {
+            var inner = new TransactionTemplate(bean(PlatformTransactionManager.class));
+            inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+            inner.executeWithoutResult(status -> {
+                if (catchThrowable(call::proceed) instanceof RuntimeException e) throw e;
+            });
+        }
+    }
+
+    static class Audited extends WithAdvice {
+        @Override
+        @Retry(name = "twice")
+        public void on(ShipSighted ship) {
+            super.on(ship);
+        }
+
+        @Override
+        void around(MethodInvocation call) throws Throwable {
+            var entry = new Ledger(UUID.randomUUID().toString(), () -> {});
+            Ledger.entities(bean(EntityManagerFactory.class)).persist(entry);
+            call.proceed();
+            entry.balance = 1;
+        }
+    }
+
+    static class Nested extends BySpring {
+        @Override
+        @Transactional(propagation = Propagation.NESTED)
+        public void on(ShipSighted ship) {
+            super.on(ship);
+        }
+    }
+
+    static class TimeLimited extends BySpring {
+        @Override
+        @TimeLimiter(name = "any")
+        public void on(ShipSighted ship) {
+            super.on(ship);
+        }
+    }
+
+    static class OnOtherThreads extends BySpring {
+        @Override
+        @Bulkhead(name = "any", type = Bulkhead.Type.THREADPOOL)
+        public void on(ShipSighted ship) {
+            super.on(ship);
+        }
+    }
 
     static class Cached {
         @Subscribe(queue = QUEUE)

@@ -22,6 +22,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -50,8 +51,10 @@ class ListenersTest {
                     var berths = context.getBean(Berths.class);
                     raiseFive(context, ship -> new AfterCommit(() -> berths.assign(ship, new LogWritten(ship))));
 
-                    assertThat(harbour.entriesAfterAll(database)).hasSize(5).hasSameElementsAs(database.berths());
-                    assertThat(log).contains("REQUIRES_NEW");
+                    assertThat(harbour.entriesAfterAll(database))
+                            .hasSize(autoCommits ? 5 : 0)
+                            .containsExactlyInAnyOrderElementsOf(database.berths());
+                    assertThat(log).contains("REQUIRES_NEW").doesNotContain("or call");
                 });
     }
 
@@ -61,7 +64,12 @@ class ListenersTest {
             var berths = context.getBean(Berths.class);
             var publisher = context.getBean(Publisher.class);
             raiseFive(context, ship -> new AfterCommit(() -> berths.assign(ship, new ProgramRunner.Undeclared())));
-            raiseFive(context, ship -> new AfterCommit(() -> publisher.publish(new LogWritten(ship))));
+            raiseFive(
+                    context,
+                    ship -> new AfterCommit(() -> {
+                        context.getBean(JdbcTemplate.class).execute("select 1");
+                        publisher.publish(new LogWritten(ship));
+                    }));
             assertThat(database.berths()).isEmpty();
             assertThat(log).contains("cannot be stored. Make the method @Transactional(propagation = REQUIRES_NEW)");
 
@@ -128,6 +136,16 @@ class ListenersTest {
     }
 
     @Test
+    void a_handler_with_a_listeners_condition_is_refused_or_without_the_setting_reported(CapturedOutput log) {
+        var application = harbour.application().withBean(WithCondition.class);
+
+        application
+                .withPropertyValues("tidings.spring-events=true")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("whatever the condition"));
+        application.run(context -> assertThat(log).contains("WithCondition.on is also a listener"));
+    }
+
+    @Test
     void a_raised_event_that_misses_its_subscription_is_reported_once(CapturedOutput log) {
         application().withBean(SpringEventsTest.PassingOn.class).run(context -> {
             raiseFive(context, ShipSighted::called);
@@ -181,6 +199,12 @@ class ListenersTest {
         public void assignAsAdvised(String ship) {
             assign(ship, new LogWritten(ship));
         }
+    }
+
+    record WithCondition() {
+        @Subscribe(queue = QUEUE)
+        @EventListener(condition = "false")
+        void on(LogWritten written) {}
     }
 
     record StillListener(Berths berths) {

@@ -11,11 +11,13 @@ import dev.tidings.Transaction;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
+import jakarta.persistence.EntityManagerFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -124,6 +126,32 @@ class RollbacksTest {
                                             .hasMessageContaining("by zero");
                                 }))
                         .hasMessageContaining("A statement has failed"));
+    }
+
+    @Test
+    void nothing_commits_if_a_rollback_leaves_the_row_of_a_message_in_a_batch_or_an_entity() {
+        database.run(Ledger.TABLE);
+        Ledger.withJpa(application(false)).run(context -> {
+            var entities = Ledger.entities(context.getBean(EntityManagerFactory.class));
+            Tidings.Work withBatch = tx -> {
+                var savepoint = tx.connection().setSavepoint();
+                try (var statement = tx.connection().createStatement()) {
+                    statement.addBatch("insert into berth values ('Argo')");
+                    tx.publish(new LogWritten("Argo"));
+                    tx.connection().rollback(savepoint);
+                    statement.executeBatch();
+                }
+            };
+            Tidings.Work withEntity = tx -> {
+                berth(tx, "Fram");
+                entities.persist(new Ledger("Fram", () -> {}));
+                entities.unwrap(Session.class).doWork(Connection::rollback);
+            };
+
+            for (var work : List.of(withBatch, withEntity))
+                assertThatThrownBy(() -> context.getBean(Tidings.class).inTransaction(work))
+                        .hasMessageContaining("cannot undo");
+        });
     }
 
     /** Gives the application's transactions connections that do not unwrap. */

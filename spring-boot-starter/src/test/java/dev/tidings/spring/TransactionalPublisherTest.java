@@ -90,7 +90,9 @@ class TransactionalPublisherTest {
 
         template.executeWithoutResult(status -> {
             assertThatThrownBy(() -> handler.on(
-                            message, new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null, () -> null, false)))
+                            message,
+                            new TransactionalPublisher(
+                                    SpringTransaction::get, () -> null, () -> null, () -> null, false)))
                     .isInstanceOf(UnexpectedRollbackException.class);
             status.setRollbackOnly();
         });

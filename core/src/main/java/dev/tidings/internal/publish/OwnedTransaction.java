@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private final RollbackWatch watch = new RollbackWatch(this);
     private final CaughtFailures failures = new CaughtFailures();
     private final TransactionOrder order = new TransactionOrder();
+    private final List<RestorePoint> restorePoints = new CopyOnWriteArrayList<>(); // the thread of an abort reads it
 
     private @Nullable MessageFactory factory;
     private @Nullable PublishStrategy strategy;
@@ -49,7 +52,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private @Nullable Correlation correlation;
     private @Nullable Runnable beforeEach; // set while each message is stored at its call
     private @Nullable String refusal;
-    private @Nullable RestorePoint restorePoint;
+    private @Nullable BiFunction<Record, PublishOptions, PublishOptions> marking;
     private boolean hasFlushedOldChanges; // they may be older than a savepoint that had no reason to flush
     private boolean isConnected;
     private boolean mustCommit;
@@ -78,7 +81,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         this.source = source;
         this.framework = framework;
         this.usedKeys = new UsedKeys(source instanceof JoinedConnection);
-        if (source instanceof JoinedConnection(var joined)) order.shareBy(joined);
+        if (source instanceof JoinedConnection joined) order.shareBy(joined);
     }
 
     /** A framework creates the owner when its transaction begins, which may be before Tidings exists. */
@@ -133,7 +136,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     public Connection connection() {
         var connection = lease == null ? source.get() : lease.connection(source);
         isConnected = true;
-        if (!(connection instanceof TrackedConnection)) beforeStatement();
+        if (!(connection instanceof TrackedConnection)) beforeStatement(null);
         return connection;
     }
 
@@ -157,7 +160,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
             strategy().requireRoom();
             var each = options.get();
             var more = events.stream()
-                    .map(event -> requireNonNull(factory).message(event, each))
+                    .map(event -> requireNonNull(factory).message(event, marked(event, each)))
                     .toList();
             var encoded = pending(more);
             wrote(isMuted ? List.of() : encoded.stream().map(order::next).toList());
@@ -166,12 +169,22 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         });
     }
 
+    /** Sets a function that changes the options of each following message; null for none. */
+    public void markWith(@Nullable BiFunction<Record, PublishOptions, PublishOptions> function) {
+        marking = function;
+    }
+
+    private PublishOptions marked(Record event, PublishOptions options) {
+        return marking == null ? options : marking.apply(event, options);
+    }
+
     private List<PendingMessage> pending(List<? extends Routed<?>> more) {
         return UsedKeys.in(this, () -> requireNonNull(factory).pending(more, this));
     }
 
     private void wrote(List<PendingMessage> messages) {
         writes.add(watch.position(), messages);
+        restorePoints.forEach(RestorePoint::published);
     }
 
     @Override
@@ -183,7 +196,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     public <T extends Record> ScheduledMessage<T> schedule(Instant due, T event, PublishOptions options) {
         return failures.publishing(() -> {
             var exact = due.truncatedTo(ChronoUnit.MICROS);
-            var routed = requireNonNull(factory).scheduled(event, exact, options);
+            var routed = requireNonNull(factory).scheduled(event, exact, marked(event, options));
             if (!isMuted) {
                 var scheduler = strategy();
                 wrote(List.of());
@@ -222,13 +235,17 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     public RestorePoint restorePoint() {
         var point = new RestorePoint(this);
-        restorePoint = point;
+        restorePoints.add(point);
         if (watch.isExposed()) point.set();
         return point;
     }
 
-    void beforeStatement() {
-        if (restorePoint != null && isListening()) restorePoint.set();
+    public List<RestorePoint> restorePoints() {
+        return restorePoints;
+    }
+
+    void beforeStatement(@Nullable String sql) {
+        if (isListening()) for (var point : restorePoints) point.beforeStatement(sql);
     }
 
     /** Flushes, so that a rollback cannot undo the rows of earlier messages. */
@@ -252,18 +269,17 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
                         + " Flush before the savepoint, and flush or clear before the rollback."
                         + (wasUnseen ? " Do not unwrap the connection for them." : ""));
         }
-        if (mark == 0) rolledBack();
+        if (size() < before && watch.hasOpenBatch())
+            refuseCommit(
+                    "A rollback has dropped messages, but cannot undo a JDBC batch that has not run yet."
+                            + " Execute the batch before the savepoint and before the rollback; in MyBatis, call flushStatements().");
+        // A handler must not go on after a whole rollback: its message would count as handled.
+        if (mark == 0 && lease != null) refuseCommit(ROLLED_BACK);
     }
 
     void dropSince(long mark) {
         writes.dropSince(mark);
         hasFlushedOldChanges &= hasWritten();
-    }
-
-    /** Reports a rollback of the whole connection. A handler must not go on: its message would count as handled. */
-    void rolledBack() {
-        dropSince(0);
-        if (lease != null) refuseCommit(ROLLED_BACK);
     }
 
     /** Reports a commit by the application itself. The waiting messages of its rows follow with the next commit. */

@@ -1,5 +1,6 @@
 package dev.tidings.internal.publish;
 
+import dev.tidings.internal.transaction.PostgresDriver;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ public final class RestorePoint implements AutoCloseable {
 
     private @Nullable Savepoint savepoint;
     private boolean isPending = true;
+    private boolean hasChanges;
 
     RestorePoint(OwnedTransaction owner) {
         this.owner = owner;
@@ -33,6 +35,28 @@ public final class RestorePoint implements AutoCloseable {
         }
     }
 
+    /** @param sql null if it is unknown. {@code SET TRANSACTION} must come before each savepoint */
+    void beforeStatement(@Nullable String sql) {
+        if (sql != null && TransactionCommands.begins(sql, "set transaction")) return;
+        hasChanges |= sql != null && !TransactionCommands.begins(sql, "select");
+        set();
+    }
+
+    void published() {
+        hasChanges = true;
+    }
+
+    /** Returns whether anything but queries has run since this point. */
+    public boolean hasChanges() {
+        return hasChanges;
+    }
+
+    /** Leaves the rows alone from now on: this point sets no savepoint, and forgets one that it has set. */
+    public void withoutSavepoint() {
+        savepoint = null;
+        isPending = false;
+    }
+
     /** Undoes all work since this point, which stays valid. The caller resets the state of its framework. */
     public void restore() throws SQLException {
         var target = savepoint;
@@ -45,8 +69,13 @@ public final class RestorePoint implements AutoCloseable {
         owner.watch().startOver();
     }
 
+    /** Each open savepoint holds a lock, and a batch or a loop can have thousands. */
     @Override
-    public void close() {
-        isPending = false;
+    public void close() throws SQLException {
+        owner.restorePoints().remove(this);
+        var target = savepoint;
+        withoutSavepoint();
+        if (target != null && !PostgresDriver.hasFailed(owner.connection()))
+            owner.connection().releaseSavepoint(target);
     }
 }

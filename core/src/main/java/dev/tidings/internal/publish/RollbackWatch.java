@@ -5,6 +5,8 @@ import dev.tidings.spi.DatabaseOutage.Query;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ final class RollbackWatch {
 
     private final OwnedTransaction owner;
     private final Savepoints seen;
+    private final Set<TrackedObject> openBatches = new HashSet<>();
 
     private @Nullable Connection exposed; // set once the application can reach the driver unseen
     private @Nullable String transactionId;
@@ -58,6 +61,15 @@ final class RollbackWatch {
         if (isBusy || exposed != null || !PostgresDriver.isPostgres(connection)) return;
         exposed = connection;
         startOver();
+    }
+
+    void setOpenBatch(TrackedObject statement, boolean isOpen) {
+        if (isOpen) openBatches.add(statement);
+        else openBatches.remove(statement);
+    }
+
+    boolean hasOpenBatch() {
+        return !openBatches.isEmpty();
     }
 
     boolean isExposed() {

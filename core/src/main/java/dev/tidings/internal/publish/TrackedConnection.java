@@ -26,9 +26,10 @@ public abstract class TrackedConnection extends ForwardingConnection {
         return likely != null && likely.isListening() ? owner() : null;
     }
 
-    private void beforeUse() {
+    /** @param sql null if it is unknown */
+    protected void beforeUse(@Nullable String sql) {
         var owner = likelyOwner();
-        if (owner != null) owner.beforeStatement();
+        if (owner != null) owner.beforeStatement(sql);
     }
 
     @Override
@@ -42,7 +43,7 @@ public abstract class TrackedConnection extends ForwardingConnection {
     }
 
     private Savepoint set(@Nullable String name, Query<Savepoint> set) throws SQLException {
-        beforeUse();
+        beforeUse(null);
         var owner = listeningOwner();
         return owner == null ? set.run() : owner.watch().setSavepoint(target(), name, set);
     }
@@ -50,8 +51,8 @@ public abstract class TrackedConnection extends ForwardingConnection {
     @Override
     public void rollback() throws SQLException {
         var owner = listeningOwner();
-        if (owner != null) owner.rolledBack();
         target().rollback();
+        if (owner != null) owner.rolledBackTo(0, false);
     }
 
     @Override
@@ -71,10 +72,7 @@ public abstract class TrackedConnection extends ForwardingConnection {
     @Override
     protected <S extends Statement> S statement(Class<S> type, @Nullable String sql, Query<S> create)
             throws SQLException {
-        var owner = likelyOwner();
-        if (owner == null) return create.run();
-        owner.beforeStatement();
-        return TrackedObject.of(type, create.run(), sql, this);
+        return likelyOwner() == null ? create.run() : TrackedObject.of(type, create.run(), sql, this);
     }
 
     @Override
@@ -92,12 +90,13 @@ public abstract class TrackedConnection extends ForwardingConnection {
 
     /** Reports that the application gets an object of the driver. Only those of JDBC's types lead to a rollback. */
     protected final void unwraps(Class<?> type) {
-        beforeUse();
+        beforeUse(null);
         var owner = Wrapper.class.isAssignableFrom(type) ? listeningOwner() : null;
         if (owner != null) owner.watch().expose(target());
     }
 
     final @Nullable Object execute(@Nullable String sql, Query<@Nullable Object> execution) throws SQLException {
+        beforeUse(sql);
         if (sql == null) return execution.run();
         var commands = TransactionCommands.in(sql);
         var owner = commands != null || isSetting(sql) ? listeningOwner() : null;
@@ -107,8 +106,6 @@ public abstract class TrackedConnection extends ForwardingConnection {
     }
 
     private static boolean isSetting(String sql) {
-        return sql.stripLeading().regionMatches(true, 0, "set ", 0, 4)
-                || sql.contains("set_config")
-                || sql.contains("SET_CONFIG");
+        return TransactionCommands.begins(sql, "set ") || sql.contains("set_config") || sql.contains("SET_CONFIG");
     }
 }

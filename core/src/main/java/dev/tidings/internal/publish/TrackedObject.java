@@ -36,6 +36,7 @@ final class TrackedObject implements InvocationHandler {
     private final @Nullable String prepared;
     private final @Nullable Object parent;
     private final List<String> batch = new ArrayList<>();
+    private boolean isBatching;
 
     private TrackedObject(
             TrackedConnection connection, Object target, @Nullable String prepared, @Nullable Object parent) {
@@ -69,12 +70,12 @@ final class TrackedObject implements InvocationHandler {
                 connection.execute(first instanceof String sql ? sql : prepared, () -> forward(method, arguments));
             case "executeBatch", "executeLargeBatch" -> {
                 var sql = prepared != null ? prepared : String.join(";\n", batch);
-                batch.clear();
+                setBatching(false);
                 yield connection.execute(sql, () -> forward(method, arguments));
             }
-            case "addBatch", "clearBatch" -> {
+            case "addBatch", "clearBatch", "close" -> {
                 if (first instanceof String sql) batch.add(sql);
-                else batch.clear();
+                setBatching(method.getName().equals("addBatch"));
                 yield forward(method, arguments);
             }
             case "unwrap" -> {
@@ -89,6 +90,14 @@ final class TrackedObject implements InvocationHandler {
         return type == Statement.class && parent instanceof Statement
                 ? parent
                 : new TrackedObject(connection, result, null, self).proxy();
+    }
+
+    private void setBatching(boolean isOpen) {
+        if (isOpen == isBatching) return;
+        isBatching = isOpen;
+        if (!isOpen) batch.clear();
+        var owner = connection.likelyOwner();
+        if (owner != null) owner.watch().setOpenBatch(this, isOpen);
     }
 
     private @Nullable Object forward(Method method, Object @Nullable [] arguments) throws SQLException {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The commands for the transaction that an SQL text may contain. This parses nothing: it takes each keyword at a place
  * where a command could begin, even in a literal. So it errs on one side only, and the database tells the truth.
  */
-record TransactionCommands(String sql, List<String> keywords) {
+public record TransactionCommands(String sql, List<String> keywords) {
     private static final Pattern KEYWORD = Pattern.compile(
             "(?:^|[;\\r\\n]|\\*/)[ \\t\\f]*+(rollback|abort|savepoint|commit(?=\\s*(?:$|[;/-]|work|transaction|and\\s+(?:no|chain))))\\b");
 
@@ -29,6 +29,11 @@ record TransactionCommands(String sql, List<String> keywords) {
         return keywords.isEmpty() && !text.stripLeading().startsWith("release")
                 ? null
                 : new TransactionCommands(sql, keywords);
+    }
+
+    /** Returns whether SQL begins with these words, in any case. */
+    public static boolean begins(String sql, String words) {
+        return sql.stripLeading().regionMatches(true, 0, words, 0, words.length());
     }
 
     boolean beginWith(String keyword) {

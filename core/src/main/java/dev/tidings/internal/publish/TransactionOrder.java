@@ -2,9 +2,11 @@ package dev.tidings.internal.publish;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.text.OrderKey;
+import dev.tidings.internal.transaction.PostgresDriver;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +19,22 @@ public final class TransactionOrder {
     public static final String HEADER = "tidings-order";
 
     private @Nullable String key;
+    private @Nullable JoinedConnection joined;
 
-    /** Each {@code join} has an owner of its own, so only the connection tells that two belong together. */
-    void shareBy(Connection connection) {
-        key = Integer.toHexString(System.identityHashCode(connection));
+    /** Each {@code join} has an owner of its own, so only the database tells that two belong together. */
+    void shareBy(JoinedConnection connection) {
+        joined = connection;
+    }
+
+    private static String transactionOf(Connection connection) {
+        if (!PostgresDriver.isPostgres(connection)) return Integer.toHexString(System.identityHashCode(connection));
+        try (var statement = connection.prepareStatement("select pg_current_xact_id()::text");
+                var row = statement.executeQuery()) {
+            row.next();
+            return row.getString(1);
+        } catch (SQLException e) {
+            throw LastWrites.failure("the message cannot be stored in the outbox", e);
+        }
     }
 
     /** Lets the following messages have an order of their own. */
@@ -31,6 +45,7 @@ public final class TransactionOrder {
     PendingMessage next(PendingMessage pending) {
         if (pending.subject() != null || ReplyAddress.isReply(pending) || KeyedPublish.isForSaga(pending))
             return pending;
+        if (key == null && joined != null) key = transactionOf(joined.get());
         if (key != null) return new PendingMessage(pending.message(), OrderKey.asSubject(key), pending.mustRoute());
         key = pending.message().properties().messageId();
         return pending;
