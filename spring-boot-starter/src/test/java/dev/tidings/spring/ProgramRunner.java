@@ -156,7 +156,7 @@ record ProgramRunner(
             if (step.variant() % 3 > 0) tx.publish(event);
         };
         TransactionalApplicationListener.<String>forPayload(
-                        TransactionPhase.values()[step.variant() % 4], payload -> inSpring(propagation, method))
+                        oneOf(TransactionPhase.values(), step.variant()), payload -> inSpring(propagation, method))
                 .onApplicationEvent(new PayloadApplicationEvent<>(this, id));
     }
 
@@ -186,8 +186,8 @@ record ProgramRunner(
 
     private void inSavepoint(Program step, Transaction tx, Runnable body) throws SQLException {
         var random = new SplittableRandom(step.toString().hashCode());
-        var detour = random.nextBoolean() ? Detour.NONE : Detour.values()[random.nextInt(Detour.values().length)];
-        var form = SqlForm.values()[random.nextInt(SqlForm.values().length)];
+        var detour = random.nextBoolean() ? Detour.NONE : oneOf(Detour.values(), random.nextInt(60));
+        var form = oneOf(SqlForm.values(), random.nextInt(60));
         var connection = detour.from(connectionOf(step.variant() % 3, tx));
         // Nobody can flush for a savepoint on the driver's own connection.
         boolean flushes = step.variant() % 5 > 0 || detour == Detour.UNWRAP;
@@ -210,6 +210,10 @@ record ProgramRunner(
         }
         if (savepoint == null) execute(connection, "release same");
         else connection.releaseSavepoint(savepoint);
+    }
+
+    private static <T> T oneOf(T[] choices, int number) {
+        return choices[number % choices.length];
     }
 
     private Connection connectionOf(int way, Transaction tx) {

@@ -200,8 +200,9 @@ class OnKafkaTest {
         assertThatThrownBy(() -> service().subscribe(both.ordered()).build())
                 .hasMessageContaining("keep its name, remove ordered, and set its concurrency to 1");
 
-        try (var unused = started(service().subscribe(both.concurrency(1)))) {
+        try (var tidings = started(service().subscribe(both.concurrency(1)))) {
             await().until(() -> handled.containsAll(List.of("tide 19", "wind 19")) && handled.size() >= 20);
+            tidings.stopConsuming();
         }
 
         for (var topic : List.of("tide ", "wind "))
