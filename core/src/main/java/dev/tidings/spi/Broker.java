@@ -137,6 +137,11 @@ public interface Broker extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns a further port that the adapters of Tidings have, or null. A broker that wraps another forwards this. */
+    default <T> @Nullable T adapterPort(Class<T> port) {
+        return null;
+    }
+
     /** Returns the current state, for publishing and consuming together. */
     BrokerStatus status();
 

@@ -100,6 +100,11 @@ public abstract class ForwardingBroker implements Broker {
     }
 
     @Override
+    public <T> @Nullable T adapterPort(Class<T> port) {
+        return broker.adapterPort(port);
+    }
+
+    @Override
     public List<Trouble> troubles() {
         return broker.troubles();
     }

@@ -142,6 +142,11 @@ public final class ObservedBroker implements Broker {
     }
 
     @Override
+    public <T> @Nullable T adapterPort(Class<T> port) {
+        return broker.adapterPort(port);
+    }
+
+    @Override
     public List<Trouble> troubles() {
         return broker.troubles();
     }

@@ -1,0 +1,36 @@
+package dev.tidings.internal.change;
+
+import dev.tidings.BrokerRefusalException;
+import dev.tidings.UnavailableException;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.QueueDepth;
+import dev.tidings.spi.Topology;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the queues of a started broker, for moves and for operators. {@link Broker#adapterPort} returns it. Each call
+ * blocks for a bounded time, and can be repeated after a failure at any point. It throws {@link UnavailableException} if
+ * the broker does not answer, and {@link BrokerRefusalException} with a remedy if it refuses. Thread-safe.
+ */
+public interface QueueAdmin {
+
+    /** Returns the current figures of any queue. Null only if the broker says that it does not exist. */
+    @Nullable
+    QueueDepth depthOf(String queue);
+
+    /** Returns whether queues are positions in a shared log, so that waiting messages come and go with their binding. */
+    boolean movesBacklog();
+
+    /**
+     * Adds bindings, and then removes others, so that each message reaches at least one of the queues. Leaves alone what
+     * the application's settings do not let Tidings declare.
+     *
+     * <p>If it {@link #movesBacklog}, it creates missing queues, and each added binding also gets the messages that wait
+     * for the removed bindings that it overlaps. Otherwise the queues of the added bindings must exist.
+     */
+    void rebind(Set<Topology.Binding> removed, Set<Topology.Binding> added);
+
+    /** Deletes a queue with its bindings and messages. Refuses one that has consumers. */
+    void delete(String queue);
+}
