@@ -4,7 +4,6 @@ import static dev.tidings.e2e.Applications.QUEUE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
@@ -14,6 +13,7 @@ import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.MessageHandler;
 import dev.tidings.MessageProperties;
+import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.PublishOptions;
 import dev.tidings.Publisher;
@@ -21,11 +21,15 @@ import dev.tidings.Subscription;
 import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,17 +53,48 @@ class ParentClassTest {
 
     public static class Express extends Placed implements Urgent {}
 
+    public static class Exported extends OrderEvent {
+        Exported(String prefix, int number) {
+            id = prefix + number;
+        }
+    }
+
     @EventType("stock.counted")
     record Counted(String id) implements Audited {}
 
     private static final EventClass<?> ORDER = EventClass.of(OrderEvent.class, "order.changed");
     private static final EventClass<?> PLACED = EventClass.of(Placed.class, "order.placed");
     private static final EventClass<?> EXPRESS = EventClass.of(Express.class, "express.placed");
+    private static final EventClass<?> EXPORTED = EventClass.of(Exported.class, "order.exported");
 
     @RegisterExtension
     final Applications applications = new Applications();
 
     private final List<String> seen = new CopyOnWriteArrayList<>();
+
+    private final Logger log = (Logger) LoggerFactory.getLogger(Subscription.class);
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+
+    @BeforeEach
+    void listen() {
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        log.addAppender(lines);
+    }
+
+    @AfterEach
+    void stopListening() {
+        log.detachAppender(lines);
+    }
+
+    private void assertLeftOut(String queue, String type, String why) {
+        assertThat(lines.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.contains("queue=" + queue + " type=" + type + ";"))
+                .singleElement()
+                .asString()
+                .contains("does not get a subclass", why);
+    }
 
     private <T> MessageHandler<T> noting(String handler) {
         return (message, tx) ->
@@ -127,11 +162,64 @@ class ParentClassTest {
         var both = on(OrderEvent.class).on(Urgent.class, noting("urgent"));
         var urgent = EventClass.of(Urgent.class, "order.urgent");
 
-        assertThatThrownBy(() -> start(both, ORDER, urgent, EXPRESS))
-                .hasMessageContaining("two handlers for " + Express.class.getName());
-        start(both.on(Express.class, noting("own")), ORDER, urgent, EXPRESS).publish(new Express());
+        start(both, ORDER, urgent, EXPRESS).publishAll(List.of(new Express(), new OrderEvent()));
+        start(
+                        Subscription.of("own")
+                                .on(OrderEvent.class, noting("other"))
+                                .on(Urgent.class, noting("other"))
+                                .on(Express.class, noting("own")),
+                        ORDER.exchange("other"),
+                        urgent,
+                        EXPRESS)
+                .publish(new Express());
 
-        assertSeen("own Express");
+        assertSeen("parent OrderEvent", "own Express");
+        assertLeftOut(QUEUE, "express.placed", "Add a handler for " + Express.class.getName());
+    }
+
+    @Test
+    void a_subclass_that_cannot_be_read_is_left_out() {
+        start(on(OrderEvent.class), ORDER, PLACED, EXPORTED).publishAll(List.of(new Exported("e", 1), new Placed()));
+
+        assertSeen("parent Placed");
+        assertLeftOut(QUEUE, "order.exported", Exported.class.getName());
+    }
+
+    @Test
+    void two_subclasses_that_look_the_same_as_bare_messages_are_both_left_out() {
+        start(
+                        on(OrderEvent.class).typeFrom(Place.routingKey()).atLeastOnce(),
+                        ORDER,
+                        PLACED,
+                        EXPRESS.exchange("order.events").routingKey("order.placed"))
+                .publishAll(List.of(new Express(), new Placed(), new OrderEvent()));
+
+        assertSeen("parent OrderEvent");
+        assertLeftOut(QUEUE, "order.placed", "cannot tell");
+        assertLeftOut(QUEUE, "express.placed", "cannot tell");
+    }
+
+    @Test
+    void an_ordered_queue_leaves_out_a_subclass_on_a_second_topic() {
+        var withTopics = new ForwardingBroker(applications.broker().connect()) {
+            @Override
+            public Set<Capability> capabilities() {
+                return Set.of();
+            }
+        };
+
+        applications
+                .start(each -> each.broker(withTopics)
+                        .store(InMemoryStore.create())
+                        .event(ORDER)
+                        .event(PLACED)
+                        .event(EXPRESS)
+                        .subscribe(on(OrderEvent.class).ordered(Ordering.BLOCK)))
+                .publisher()
+                .publishAll(List.of(new Express(), new Placed()));
+
+        assertSeen("parent Placed");
+        assertLeftOut(QUEUE, "express.placed", "no order between express.events and order.events");
     }
 
     @Test
@@ -170,29 +258,20 @@ class ParentClassTest {
 
     @Test
     void a_concrete_parent_warns_of_its_subclasses_until_the_subscription_chooses() {
-        var log = (Logger) LoggerFactory.getLogger(Subscription.class);
-        var lines = new ListAppender<ILoggingEvent>();
-        lines.list = new CopyOnWriteArrayList<>();
-        lines.start();
-        log.addAppender(lines);
-        try {
-            start(Subscription.of("warn.unasked").on(OrderEvent.class, noting("unasked")), ORDER, PLACED);
-            start(
-                    Subscription.of("warn.without")
-                            .on(OrderEvent.class, noting("without"))
-                            .routingKeys(OrderEvent.class, "order.changed"),
-                    ORDER,
-                    PLACED);
-            start(
-                            Subscription.of("warn.with")
-                                    .on(OrderEvent.class, noting("with"))
-                                    .on(Placed.class, noting("with")),
-                            ORDER,
-                            PLACED)
-                    .publishAll(List.of(new Placed(), new OrderEvent()));
-        } finally {
-            log.detachAppender(lines);
-        }
+        start(Subscription.of("warn.unasked").on(OrderEvent.class, noting("unasked")), ORDER, PLACED);
+        start(
+                Subscription.of("warn.without")
+                        .on(OrderEvent.class, noting("without"))
+                        .routingKeys(OrderEvent.class, "order.changed"),
+                ORDER,
+                PLACED);
+        start(
+                        Subscription.of("warn.with")
+                                .on(OrderEvent.class, noting("with"))
+                                .on(Placed.class, noting("with")),
+                        ORDER,
+                        PLACED)
+                .publishAll(List.of(new Placed(), new OrderEvent()));
 
         assertSeen("unasked Placed", "unasked OrderEvent", "without OrderEvent", "with Placed", "with OrderEvent");
         assertThat(lines.list)
@@ -264,7 +343,7 @@ class ParentClassTest {
     }
 
     @Test
-    void a_subclass_starts_a_saga_and_ends_a_wait() {
+    void a_subclass_starts_a_saga_and_ends_a_wait_unless_it_cannot_be_read() {
         var starting = Saga.named("starting", 1, Counted.class)
                 .startedBy(OrderEvent.class, order -> order.id, order -> new Counted(order.id))
                 .local("note", (state, tx) -> noted(state, "started"));
@@ -281,6 +360,7 @@ class ParentClassTest {
                 .start(each -> each.store(InMemoryStore.create())
                         .event(ORDER)
                         .event(PLACED)
+                        .event(EXPORTED)
                         .types(Counted.class)
                         .saga(starting)
                         .saga(waiting))
@@ -288,6 +368,7 @@ class ParentClassTest {
                 .publishAll(List.of(new Counted("7"), new Placed()));
 
         assertSeen("started", "waited");
+        assertLeftOut("saga.waiting.events", "order.exported", Exported.class.getName());
     }
 
     private Counted noted(Counted state, String text) {

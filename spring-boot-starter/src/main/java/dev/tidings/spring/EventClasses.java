@@ -62,16 +62,21 @@ record EventClasses(List<EventClass<?>> all, MessageTypes types) {
     }
 
     /** Refuses to bind an existing queue to all keys of a type unasked, because it may have had only some of them. */
-    void refuseWiderBinding(Subscription subscription, TidingsProperties.Broker broker) {
+    Subscription withoutWiderBinding(Subscription subscription, TidingsProperties.Broker broker) {
         if (!broker.existingQueues().contains(subscription.queue()) || broker.topology() != TopologyMode.DECLARE)
-            return;
-        var resolved = QueueSubscription.from(subscription).resolvedBy(types);
+            return subscription;
+        var own = QueueSubscription.from(subscription);
+        refuseWiderBinding(own.resolvedBy(types), broker);
+        return own.inheritingOnlyIf(wider -> refuseWiderBinding(wider, broker));
+    }
+
+    private static void refuseWiderBinding(QueueSubscription resolved, TidingsProperties.Broker broker) {
         for (var type : resolved.types().all())
             if (type.isEventClass()
                     && resolved.bindsWholePattern(type)
                     && !broker.existingExchanges().contains(type.exchange()))
                 throw new ConfigurationException(
-                        "The existing queue " + subscription.queue() + " would get all messages of " + type.routingKey()
+                        "The existing queue " + resolved.queue() + " would get all messages of " + type.routingKey()
                                 + ". Name its keys in @Subscribe(routingKeys = …). Or keep its bindings: add "
                                 + type.exchange() + " to tidings.broker.existing-exchanges.");
     }

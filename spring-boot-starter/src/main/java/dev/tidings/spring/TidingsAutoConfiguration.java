@@ -126,8 +126,7 @@ public final class TidingsAutoConfiguration {
         declarations.events().all().forEach(builder::event);
         database.addTo(builder, properties.store());
         for (var each : declarations.subscriptions())
-            declarations.events().refuseWiderBinding(each, properties.broker());
-        declarations.subscriptions().forEach(builder::subscribe);
+            builder.subscribe(declarations.events().withoutWiderBinding(each, properties.broker()));
         builder.tracing(tracing.getIfAvailable(() -> MessageTracing.NONE));
         listeners
                 .orderedStream()

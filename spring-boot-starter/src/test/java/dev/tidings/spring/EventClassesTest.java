@@ -212,6 +212,26 @@ class EventClassesTest {
                 "would contain its source");
     }
 
+    public static class Parcel {}
+
+    public static class Letter extends Parcel {}
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void an_existing_queue_is_not_bound_to_all_keys_of_a_subclass(CapturedOutput log) {
+        application()
+                .withPropertyValues("tidings.broker.existing-queues=post")
+                .withBean("parcel", EventClass.class, () -> EventClass.of(Parcel.class, "parcel.sent"))
+                .withBean(
+                        "letter",
+                        EventClass.class,
+                        () -> EventClass.of(Letter.class, "letter.sent").routingKey("letter.*"))
+                .withBean(Subscription.class, () -> Subscription.of("post").on(Parcel.class, (message, tx) -> {}))
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log).containsOnlyOnce("queue=post type=letter.sent").contains("would get all messages of letter.*");
+    }
+
     private static void assertRefused(ApplicationContextRunner application, String why) {
         application.run(context -> assertThat(context).getFailure().hasMessageContaining(why));
     }

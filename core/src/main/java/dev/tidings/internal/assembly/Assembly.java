@@ -18,6 +18,7 @@ import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.KeepAlive;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
+import dev.tidings.internal.consumer.Inheritance;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.description.ServiceRecorder;
@@ -130,7 +131,7 @@ public final class Assembly {
         var sagas = application.sagas().isEmpty() ? null : newSagaEngine(types, relay);
         var subscriptions = new ArrayList<Subscription>(application.subscriptions());
         if (sagas != null) subscriptions.addAll(sagas.subscriptions());
-        subscriptions.replaceAll(each -> QueueSubscription.from(each).resolvedBy(types));
+        subscriptions.replaceAll(each -> Inheritance.resolve(each, types, format, broker));
         this.consumers = newConsumers(subscriptions, listeners);
         var projections = newEventEngine(types);
         this.events = projections == null ? null : projections.events();

@@ -109,7 +109,7 @@ public final class Consumers {
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
-            if (!parts.broker().capabilities().contains(Broker.Capability.QUEUE_ORDER)) requireOneSource(subscription);
+            requireOneSource(subscription, parts.broker());
             warnOfMissingSubjects(subscription);
             if (!subscription.answers().isEmpty() && parts.answers() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
@@ -157,10 +157,17 @@ public final class Consumers {
     }
 
     /** The queue for a saga's events is exempt: the tables decide there, and the broker holds its timeouts back. */
-    private static void requireOneSource(QueueSubscription subscription) {
-        if (!subscription.isOrdered() || subscription.jointHandler() != null) return;
+    static Set<String> sourcesWithoutOrder(QueueSubscription subscription, Broker broker) {
+        if (!subscription.isOrdered()
+                || subscription.jointHandler() != null
+                || broker.capabilities().contains(Broker.Capability.QUEUE_ORDER)) return Set.of();
         var sources = new TreeSet<>(topologyOf(subscription).exchanges());
         if (subscription.types().all().stream().anyMatch(type -> !type.isBound())) sources.add(subscription.queue());
+        return sources;
+    }
+
+    private static void requireOneSource(QueueSubscription subscription, Broker broker) {
+        var sources = sourcesWithoutOrder(subscription, broker);
         if (sources.size() > 1)
             throw new ConfigurationException("Subscription " + subscription.queue()
                     + " is ordered, but this broker has no order between " + String.join(" and ", sources)

@@ -25,7 +25,6 @@ import dev.tidings.internal.consumer.pipeline.PatternHandlings;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
-import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
@@ -35,6 +34,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -165,7 +165,14 @@ public final class QueueSubscription implements Subscription {
     }
 
     public QueueSubscription keptBy(Class<?> type, Bookkeeper keeper) {
-        return with(type, Handling.keptBy(keeper));
+        return keptBy(List.of(type), keeper);
+    }
+
+    public QueueSubscription keptBy(Collection<? extends Class<?>> types, Bookkeeper keeper) {
+        var shared = Handling.keptBy(keeper);
+        var all = this;
+        for (var type : types) all = all.with(type, shared);
+        return all;
     }
 
     /** Also reads bare messages, although the inbox and the order then hold only for CloudEvents. */
@@ -173,48 +180,32 @@ public final class QueueSubscription implements Subscription {
         return with(settings.bare(BareRules.tolerating(type)));
     }
 
-    /**
-     * Returns the subscription with the event classes and the placeholders of its application. Each of the
-     * {@link Subtypes} gets the handler and the settings of its nearest parent.
-     */
+    /** Returns the subscription with the event classes and the placeholders of its application. */
     public QueueSubscription resolvedBy(MessageTypes known) {
-        var resolved = with(new TypeBindings(known, reach.bindings().chosen()));
-        var subtypes = new Subtypes(known, handlers.keySet());
-        for (var type : subtypes.all())
-            if (!goesElsewhere(type)) resolved = resolved.inheriting(type, subtypes.handledAs(type, queue));
-        return resolved.withoutOwnSubtypes(handlers.keySet());
+        return with(reach.bindings().knowing(known));
     }
 
-    private QueueSubscription withoutOwnSubtypes(Collection<Class<?>> named) {
-        var guarded = new LinkedHashMap<>(handlers);
-        for (var parent : named) {
-            var handling = requireNonNull(handlers.get(parent));
-            List<Class<?>> inherited = handlers.keySet().stream()
-                    .filter(type -> !named.contains(type) && handling.equals(handlers.get(type)))
-                    .toList();
-            if (inherited.isEmpty() || Modifier.isAbstract(parent.getModifiers())) continue;
-            var wrapped = new OwnSubtypes(queue, inherited).around(handling);
-            guarded.replaceAll((type, each) -> each.equals(handling) ? wrapped : each);
-        }
-        return new QueueSubscription(queue, guarded, patterns, settings, reach);
+    /** Sets a framework's own check for {@link Inheritance}. It throws a {@link ConfigurationException}. */
+    public QueueSubscription inheritingOnlyIf(Consumer<QueueSubscription> check) {
+        return with(reach.bindings().checkedBy(check));
     }
 
-    /** Returns whether a type goes straight to another queue, or to a handler for a pattern. */
-    private boolean goesElsewhere(MessageType type) {
-        if (!type.isBound() && (isBroadcast() || !new KeyPattern(type.routingKey()).matches(queue))) return true;
-        return patterns().stream().anyMatch(each -> each.matches(type.exchange(), type.routingKey(), type.name()));
+    Handling handlingOf(Class<?> type) {
+        return requireNonNull(handlers.get(type));
     }
 
-    private QueueSubscription inheriting(MessageType type, Class<?> parent) {
-        var bindings = reach.bindings().inheriting(type, parent);
-        if (bindings == null) return this;
-        bindings.warnOfUnasked(type, parent, queue);
-        return with(type.javaClass(), requireNonNull(handlers.get(parent)))
-                .with(bindings)
-                .with(settings.bare(bareRules().inheriting(type.javaClass(), parent)));
+    QueueSubscription replacing(Handling old, Handling next) {
+        var all = new LinkedHashMap<>(handlers);
+        all.replaceAll((type, each) -> each.equals(old) ? next : each);
+        return new QueueSubscription(queue, all, patterns, settings, reach);
     }
 
-    private QueueSubscription with(TypeBindings bindings) {
+    /** Gives a type the handler and the assumed source of another. */
+    QueueSubscription handlingAs(Class<?> type, Class<?> parent) {
+        return with(type, handlingOf(parent)).with(settings.bare(bareRules().inheriting(type, parent)));
+    }
+
+    QueueSubscription with(TypeBindings bindings) {
         return new QueueSubscription(queue, handlers, patterns, settings, reach.boundBy(bindings));
     }
 

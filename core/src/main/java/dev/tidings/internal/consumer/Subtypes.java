@@ -1,10 +1,10 @@
 package dev.tidings.internal.consumer;
 
-import dev.tidings.ConfigurationException;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +35,20 @@ public final class Subtypes {
         return known.resolve(all);
     }
 
+    /** Returns the types of {@link #including}, except those that {@link Inheritance} adds for the others. */
+    public static MessageTypes withoutInherited(MessageTypes known, Collection<? extends Class<?>> taken) {
+        var subtypes = new Subtypes(known, taken);
+        var all = new ArrayList<Class<?>>(taken);
+        for (var type : subtypes.all())
+            if (type.isBound() && !subtypes.hasDeclaredParent(type)) all.add(type.javaClass());
+        return known.resolve(all);
+    }
+
+    /** Returns false for a record that only implements an interface without a declaration. */
+    boolean hasDeclaredParent(MessageType type) {
+        return named.all().stream().anyMatch(each -> each.javaClass().isAssignableFrom(type.javaClass()));
+    }
+
     /** Leaves out other major versions of a named type, because their publisher sends each event in both. */
     List<MessageType> all() {
         return known.all().stream()
@@ -42,29 +56,20 @@ public final class Subtypes {
                         && !parentsOf(type).isEmpty())
                 .filter(type -> named.all().stream()
                         .noneMatch(each -> withoutMajor(each).equals(withoutMajor(type))))
+                .sorted(Comparator.comparing(MessageType::name))
                 .toList();
     }
 
-    /**
-     * Returns the class whose handler gets a subtype.
-     *
-     * @throws ConfigurationException if no handler is the nearest
-     */
-    Class<?> handledAs(MessageType type, String queue) {
+    /** Returns the classes whose handlers are the nearest for a subtype. */
+    List<Class<?>> nearestTo(MessageType type) {
         var parents = parentsOf(type);
-        var nearest = parents.stream()
+        return parents.stream()
                 .filter(parent ->
                         parents.stream().noneMatch(other -> other != parent && parent.isAssignableFrom(other)))
                 .<Class<?>>map(parent -> roots.getOrDefault(parent, parent))
                 .distinct()
+                .sorted(Comparator.comparing(Class::getName))
                 .toList();
-        if (nearest.size() > 1)
-            throw new ConfigurationException("Subscription " + queue + " has two handlers for "
-                    + type.javaClass().getName()
-                    + ": those for " + nearest.get(0).getName() + " and "
-                    + nearest.get(1).getName()
-                    + ". Add a handler for the class itself.");
-        return nearest.getFirst();
     }
 
     private List<Class<?>> parentsOf(MessageType type) {

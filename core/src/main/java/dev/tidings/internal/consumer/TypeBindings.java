@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,10 +23,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param known has the application's event classes and placeholders
  * @param chosen replace the routing key of a class, or of all types below it
+ * @param check refuses the subscription if an inherited type must not be bound
  */
-record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen) {
+record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen, Consumer<QueueSubscription> check) {
 
-    static final TypeBindings DEFAULT = new TypeBindings(MessageTypes.of(), Map.of());
+    static final TypeBindings DEFAULT = new TypeBindings(MessageTypes.of(), Map.of(), any -> {});
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
@@ -35,7 +37,15 @@ record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen) {
                 type,
                 keys,
                 (some, others) -> Stream.concat(some.stream(), others.stream()).toList()));
-        return new TypeBindings(known, Map.copyOf(both));
+        return new TypeBindings(known, Map.copyOf(both), check);
+    }
+
+    TypeBindings knowing(MessageTypes types) {
+        return new TypeBindings(types, chosen, check);
+    }
+
+    TypeBindings checkedBy(Consumer<QueueSubscription> other) {
+        return new TypeBindings(known, chosen, other);
     }
 
     /** Applies the keys for a parent to its subtype. Returns null if they select none of its messages. */

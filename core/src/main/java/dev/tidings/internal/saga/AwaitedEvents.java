@@ -50,7 +50,7 @@ final class AwaitedEvents {
         this.name = processes.getLast().saga().name();
         this.turns = new EventTurns(processes, parts.store());
         this.versions = processes.stream().map(SagaProcess::waits).toList();
-        this.events = Subtypes.including(
+        this.events = Subtypes.withoutInherited(
                 parts.types(),
                 processes.stream()
                         .flatMap(each -> each.saga().awaited().stream())
@@ -66,7 +66,8 @@ final class AwaitedEvents {
                 .batched(1, turns)
                 .keptBy(Spread.class, (message, incoming, tx) -> spread((Spread) message.data(), message, tx))
                 .keptBy(TimeIsUp.class, (message, incoming, tx) -> passOn((TimeIsUp) message.data(), tx));
-        for (var type : events.all()) subscription = subscription.keptBy(type.javaClass(), this::keep);
+        subscription = subscription.keptBy(
+                events.all().stream().map(MessageType::javaClass).toList(), this::keep);
         return events.all().stream().anyMatch(MessageType::isEventClass)
                 ? subscription.toleratingBare(Place.header(BinaryHeaders.TYPE_ID))
                 : subscription;

@@ -80,6 +80,12 @@ public record BareRules(
         return new BareRules(type, id, subject, more, isAlways, isTolerant, Set.copyOf(classes));
     }
 
+    /** @throws ConfigurationException if one value names two of the types */
+    public void requireDistinct(String queue, MessageTypes types) {
+        if (type == null) return;
+        var unused = new BareTypes(queue, Lookup.of(type), types, inherited);
+    }
+
     /** Returns the sources by the name of a type; {@link #ANY_TYPE} stands for all others. */
     Map<String, URI> sourcesByName(MessageTypes known) {
         var byName = new HashMap<String, URI>();
