@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -38,6 +39,14 @@ final class Calls {
             throw new TimeoutException("Kafka did not answer", e);
         } catch (InterruptedException e) {
             throw new InterruptException(e);
+        }
+    }
+
+    static void awaitDeletion(Future<Void> call) {
+        try {
+            answer(call);
+        } catch (GroupIdNotFoundException e) {
+            // The group has expired, or never had a member.
         }
     }
 

@@ -25,6 +25,17 @@ record Checkpoint(long offset, long mark, List<Range> settled) {
         return new Checkpoint(offset, offset, List.of());
     }
 
+    /** Returns a checkpoint from which a group gets all records that either has not settled. */
+    Checkpoint merge(Checkpoint other) {
+        return equals(other)
+                ? this
+                : new Checkpoint(Math.min(offset, other.offset), Math.max(mark, other.mark), List.of());
+    }
+
+    static boolean isOwn(OffsetAndMetadata committed) {
+        return committed.metadata().startsWith(FORMAT + " ");
+    }
+
     /** Writes the format, the topic's id, the offset, the mark, and then the distances between the ranges' bounds. */
     OffsetAndMetadata toCommit(Topic topic) {
         var text = new StringBuilder(FORMAT + " " + topic.id() + " " + offset + " " + mark);

@@ -86,6 +86,17 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    /** The queue's own topic stays. A later queue of the same name must not get its old records. */
+    void removeQueue(String queue, Lags.Group group) {
+        if (!Layout.isDeadLetters(queue))
+            Calls.awaitDeletion(admin().deleteConsumerGroups(List.of(queue)).all());
+        var own = layout.topicOf(queue);
+        for (var lag : group.lags())
+            if (lag.topic().name().equals(own))
+                registry.moveCopy(queue, lag.topic(), lag.partition().partition(), lag.end());
+        registry.removeQueue(queue, own);
+    }
+
     @Override
     public void close() {
         AllSteps.run(List.of(admin::close, registryLog::close, producer::close));

@@ -7,13 +7,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
 
 /** The operator's access to a cluster. It joins no group, and it creates and deletes no topic. */
@@ -53,7 +51,8 @@ final class ClusterOperations implements KafkaOperations {
     @Override
     public Outcome clearLost(String queue) {
         return onQueue(queue, () -> {
-            var losses = new Losses(cluster, queue, groupsOf(List.of(queue)).get(queue));
+            var losses =
+                    new Losses(cluster, queue, lags.groupsOf(List.of(queue)).get(queue));
             var trouble = losses.trouble();
             if (trouble.isEmpty()) return refused("The queue " + queue + " has no lost records.");
             losses.clear();
@@ -75,7 +74,7 @@ final class ClusterOperations implements KafkaOperations {
                     .filter(queue -> registry.topicsOf(queue).contains(name)
                             || cluster.layout().topicOf(queue).equals(name))
                     .toList();
-            var unread = unread(groupsOf(readers), group -> group.recordsIn(name));
+            var unread = unread(lags.groupsOf(readers), group -> group.recordsIn(name));
             if (unread != null)
                 return refused(
                         unread + " New records could overtake them. Stop the publishers, and wait until all are read.");
@@ -93,15 +92,15 @@ final class ClusterOperations implements KafkaOperations {
             var patterns = bindings.getOrDefault(name, Set.of());
             if (!patterns.contains(binding.pattern()))
                 return refused("The queue " + queue + " has no such binding. Its patterns by topic: " + bindings + ".");
-            var objection = objection(groupsOf(List.of(queue)), group -> abandonsUnread ? 0 : group.recordsIn(name));
+            var objection =
+                    objection(lags.groupsOf(List.of(queue)), group -> abandonsUnread ? 0 : group.recordsIn(name));
             if (objection != null) return refused(objection);
             if (patterns.size() == 1) {
                 var topic = cluster.topics().known(name);
                 if (topic != null)
-                    awaitDeletion(cluster.admin()
+                    Calls.awaitDeletion(cluster.admin()
                             .deleteConsumerGroupOffsets(queue, Set.copyOf(topic.partitions()))
                             .all());
-                registry.removeStart(queue, name);
             }
             registry.removeBinding(binding);
             return done("The queue " + queue + " no longer gets " + binding.pattern() + " from " + name + ".");
@@ -111,23 +110,13 @@ final class ClusterOperations implements KafkaOperations {
     @Override
     public Outcome removeQueue(String queue, boolean abandonsUnread) {
         return onQueue(queue, () -> {
-            var groups = groupsOf(withDeadLetters(queue));
+            var groups = lags.groupsOf(withDeadLetters(queue));
             var objection = objection(groups, group -> abandonsUnread ? 0 : group.records());
             if (objection != null) return refused(objection);
-            awaitDeletion(cluster.admin().deleteConsumerGroups(List.of(queue)).all());
-            groups.forEach(this::remove);
+            groups.forEach(cluster::removeQueue);
             var topics = groups.keySet().stream().map(cluster.layout()::topicOf).collect(Collectors.joining(" and "));
             return done("Removed the queue " + queue + ". You can now delete " + topics + " with Kafka's tools.");
         });
-    }
-
-    /** The queue's own topic stays. A later queue of the same name must not get its old records. */
-    private void remove(String queue, Lags.Group group) {
-        var own = cluster.layout().topicOf(queue);
-        for (var lag : group.lags())
-            if (lag.topic().name().equals(own))
-                registry.moveCopy(queue, lag.topic(), lag.partition().partition(), lag.end());
-        registry.removeQueue(queue, own);
     }
 
     /** A member that still needs a binding would skip records until its instance has declared the binding again. */
@@ -146,23 +135,6 @@ final class ClusterOperations implements KafkaOperations {
             if (count > 0) counts.add(count + " in " + queue);
         });
         return counts.isEmpty() ? null : "Records are unread: " + String.join(", ", counts) + ".";
-    }
-
-    /** Throws if a group cannot be read, because it may have members or unread records. */
-    private Map<String, Lags.Group> groupsOf(List<String> queues) {
-        cluster.topics().lookUp(Survey.topicNames(cluster, queues, List.of()));
-        var reading = lags.read(queues);
-        if (!reading.failures().isEmpty())
-            throw reading.failures().values().iterator().next();
-        return reading.groups();
-    }
-
-    private static void awaitDeletion(Future<Void> call) {
-        try {
-            Calls.answer(call);
-        } catch (GroupIdNotFoundException e) {
-            // The group has expired, or never had a member.
-        }
     }
 
     private static List<String> withDeadLetters(String queue) {

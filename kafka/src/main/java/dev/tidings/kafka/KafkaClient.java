@@ -3,6 +3,7 @@ package dev.tidings.kafka;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
+import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
@@ -151,6 +152,11 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
     @Override
     public KafkaOperations operations() {
         return new ClusterOperations(new Cluster(cluster.settings(), cluster.layout()), declaredTopics);
+    }
+
+    @Override
+    public <T> @Nullable T adapterPort(Class<T> port) {
+        return port == QueueAdmin.class ? port.cast(new KafkaQueueAdmin(cluster, lags, supervisor)) : null;
     }
 
     @Override

@@ -100,6 +100,22 @@ final class Lags {
         return heads.of(groups.stream().flatMap(group -> group.lags().stream()).toList());
     }
 
+    /** Throws if a group cannot be read, because it may have members or unread records. */
+    Map<String, Lags.Group> groupsOf(List<String> queues) {
+        cluster.topics().lookUp(Survey.topicNames(cluster, queues, List.of()));
+        var reading = read(queues);
+        if (!reading.failures().isEmpty())
+            throw reading.failures().values().iterator().next();
+        return reading.groups();
+    }
+
+    int membersOf(String queue) {
+        return members(cluster.admin()
+                .describeConsumerGroups(List.of(queue))
+                .describedGroups()
+                .get(queue));
+    }
+
     Reading read(Collection<String> queues) {
         var existing = queues.stream().filter(cluster.registry()::hasQueue).toList();
         var reading = new Reading(new TreeMap<>(), new TreeMap<>());
@@ -172,10 +188,9 @@ final class Lags {
             var lags = new ArrayList<Lag>();
             for (var topic : requireNonNull(sources.get(queue)))
                 for (var id : topic.partitions()) {
-                    var checkpoint = Checkpoint.of(committed.get(id), topic);
-                    long offset = checkpoint == null
-                            ? cluster.registry().fallback(queue, topic, id.partition())
-                            : checkpoint.offset();
+                    long offset = cluster.registry()
+                            .position(queue, topic, id.partition(), committed.get(id))
+                            .offset();
                     lags.add(new Lag(
                             topic, id, requireNonNull(beginnings.get(id)), offset, requireNonNull(ends.get(id))));
                 }

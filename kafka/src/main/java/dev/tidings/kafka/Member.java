@@ -185,7 +185,7 @@ final class Member implements ConsumerRebalanceListener {
         if (assigned.isEmpty()) return;
         var committed = consumer.committed(Set.copyOf(assigned), ClientSettings.PATIENCE);
         for (var id : assigned) {
-            var checkpoint = Checkpoint.of(committed.get(id), topicOf(id));
+            var checkpoint = cluster.registry().checkpoint(queue, topicOf(id), id.partition(), committed.get(id));
             own(id, checkpoint == null ? withoutCommit(id) : checkpoint);
         }
     }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * binding TOPIC QUEUE PATTERN
  * start QUEUE TOPIC                           TOPIC-ID, and the first offset of each partition
  * offset QUEUE TOPIC PARTITION                TOPIC-ID, and a copy of the committed offset
+ * unbound QUEUE TOPIC                         the group may have commits from a former start
  * lost QUEUE TOPIC PARTITION OFFSET           the number of lost records, 0 if unknown
  * temporary ADDRESS                           the time of renewal, the topic for replies, and pairs of TOPIC PATTERN
  * </pre>
@@ -109,18 +111,32 @@ final class Registry {
         return patterns;
     }
 
+    boolean hasBinding(Topology.Binding binding) {
+        return log.get(key("binding", binding.exchange(), binding.queue(), binding.pattern())) != null;
+    }
+
+    /** The start goes with the last pattern of a topic. It goes first, so that a second call can finish after a failure. */
     void removeBinding(Topology.Binding binding) {
+        var queue = binding.queue();
+        var topic = binding.exchange();
+        var patterns = bindingsOf(queue).getOrDefault(topic, Set.of());
+        if (startedOn(queue, topic) != null && patterns.stream().allMatch(binding.pattern()::equals)) {
+            putAbsent(Map.of(key("unbound", queue, topic), ""));
+            removeStart(queue, topic);
+        }
         remove(Stream.of(key("binding", binding.exchange(), binding.queue(), binding.pattern())));
     }
 
     /** Also removes the copies of the offsets. */
-    void removeStart(String queue, String topic) {
+    private void removeStart(String queue, String topic) {
         remove(Stream.concat(Stream.of(key("start", queue, topic)), keysBelow("offset", queue, topic)));
     }
 
     /** Removes the queue's own entry last, so that a second call can finish after a failure. */
     void removeQueue(String queue, String ownTopic) {
         for (var topic : topicsOf(queue)) removeStart(queue, topic);
+        for (var topic : log.below(key("unbound", queue)).keySet()) removeStart(queue, topic);
+        remove(keysBelow("unbound", queue));
         remove(bindingsOf(queue).keySet().stream().flatMap(topic -> keysBelow("binding", topic, queue)));
         remove(Stream.concat(keysBelow("lost", queue), keysBelow("topic", ownTopic)));
         remove(Stream.of(key("queue", queue)));
@@ -180,9 +196,37 @@ final class Registry {
 
     /** @param offsets a partition without one is read from its first record */
     void start(String queue, Topic topic, Map<TopicPartition, Long> offsets) {
+        // Members copy their offsets once more when they drop a topic.
+        if (wasUnbound(queue, topic)) remove(keysBelow("offset", queue, topic.name()));
         var value = new StringBuilder(topic.id());
         for (var partition : topic.partitions()) value.append(' ').append(offsets.getOrDefault(partition, 0L));
         log.put(Map.of(key("start", queue, topic.name()), value.toString()));
+    }
+
+    private boolean wasUnbound(String queue, Topic topic) {
+        return log.get(key("unbound", queue, topic.name())) != null;
+    }
+
+    /**
+     * Returns null unless the commit counts. A service may not delete commits, so they outlive their binding. After a new
+     * start, they are stale until a member has committed again, which the copy shows.
+     */
+    @Nullable
+    Checkpoint checkpoint(String queue, Topic topic, int partition, @Nullable OffsetAndMetadata committed) {
+        if (committed != null
+                && Checkpoint.isOwn(committed)
+                && wasUnbound(queue, topic)
+                && !hasCopy(queue, topic, partition)) {
+            log.refresh();
+            if (!hasCopy(queue, topic, partition)) return null;
+        }
+        return Checkpoint.of(committed, topic);
+    }
+
+    /** Returns where a group goes on. */
+    Checkpoint position(String queue, Topic topic, int partition, @Nullable OffsetAndMetadata committed) {
+        var checkpoint = checkpoint(queue, topic, partition, committed);
+        return checkpoint == null ? Checkpoint.at(fallback(queue, topic, partition)) : checkpoint;
     }
 
     /** Returns where a group without a committed offset goes on. */

@@ -6,6 +6,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.change.Removal;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -42,6 +44,7 @@ final class Supervisor {
     private final BackgroundTask task;
     private final List<Declaration> pending = new CopyOnWriteArrayList<>();
     private final Map<Topology.Binding, Instant> wantedSince = new ConcurrentHashMap<>();
+    private final ReentrantLock changing = new ReentrantLock(true);
     private volatile Topology wanted = Topology.empty();
 
     // Only the task's thread uses these.
@@ -77,10 +80,26 @@ final class Supervisor {
         return declared;
     }
 
+    synchronized void remove(Removal removal) {
+        wanted = removal.applyTo(wanted);
+        wantedSince.keySet().removeIf(removal::includes);
+    }
+
+    /** Runs a change of the registry while no repair runs, which could undo it. */
+    void exclusively(Runnable change) {
+        changing.lock();
+        try {
+            change.run();
+        } finally {
+            changing.unlock();
+        }
+    }
+
     private Duration pass() {
         var asked = List.copyOf(pending); // before the topology is read
         try {
-            if (fullLook.isOver() || !asked.isEmpty() || !cluster.state().isConnected()) answer(asked, repair(wanted));
+            if (fullLook.isOver() || !asked.isEmpty() || !cluster.state().isConnected())
+                exclusively(() -> answer(asked, repair(wanted)));
             else cluster.registryLog().refresh();
             cluster.state().resolve(CONNECTION);
             return BEAT;
@@ -185,7 +204,7 @@ final class Supervisor {
     }
 
     /** Takes the offsets before it looks again. So if several instances write, each start precedes the first write. */
-    private void start(String queue, Topic topic, Instant since) {
+    void start(String queue, Topic topic, Instant since) {
         var offsets = cluster.settings().beginsWithOldest()
                 ? cluster.topics().beginnings(topic.partitions())
                 : cluster.topics().after(since, topic.partitions());

@@ -6,6 +6,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -128,6 +130,13 @@ final class BrokerClient implements Broker {
             log.debug("cannot look for an old snapshot: {}", e.toString());
             return List.of();
         }
+    }
+
+    @Override
+    public <T> @Nullable T adapterPort(Class<T> port) {
+        return port == QueueAdmin.class
+                ? port.cast(new PostgresQueueAdmin(database, statements, reader.topology()))
+                : null;
     }
 
     @Override

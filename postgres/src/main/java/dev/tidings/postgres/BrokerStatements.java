@@ -41,7 +41,7 @@ record BrokerStatements(Schema schema) {
     /** @param age null if nothing waits */
     record Depth(String queue, QueueDepth counts, @Nullable Duration age) {}
 
-    private interface Row<R> {
+    interface Row<R> {
         R of(ResultSet row) throws SQLException;
     }
 
@@ -233,12 +233,12 @@ record BrokerStatements(Schema schema) {
                         "", 1, row.getString(1) + " is " + row.getLong(2) + " transactions old"));
     }
 
-    private boolean run(Connection connection, String call, @Nullable Object... arguments) throws SQLException {
+    boolean run(Connection connection, String call, @Nullable Object... arguments) throws SQLException {
         return query(connection, "select {schema}." + call, row -> true, arguments)
                 .getFirst();
     }
 
-    private <R> List<R> query(Connection connection, String sql, Row<R> reader, @Nullable Object... arguments)
+    <R> List<R> query(Connection connection, String sql, Row<R> reader, @Nullable Object... arguments)
             throws SQLException {
         try (var statement = connection.prepareStatement(schema.in(sql))) {
             for (int i = 0; i < arguments.length; i++) statement.setObject(i + 1, arguments[i]);

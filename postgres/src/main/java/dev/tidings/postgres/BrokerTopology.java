@@ -3,6 +3,7 @@ package dev.tidings.postgres;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.change.Removal;
 import dev.tidings.spi.Topology;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /** The topology that a client declares in each session, because another server may lack it. Thread-safe. */
@@ -21,6 +24,7 @@ final class BrokerTopology {
     private final BrokerStatements statements;
     private final Queue<CompletableFuture<Void>> requests = new ConcurrentLinkedQueue<>();
     private final AtomicReference<Topology> wanted = new AtomicReference<>(Topology.empty());
+    private final ReadWriteLock declaring = new ReentrantReadWriteLock();
     private volatile @Nullable BrokerSession declaredIn;
 
     BrokerTopology(Database database, BrokerStatements statements) {
@@ -35,6 +39,16 @@ final class BrokerTopology {
         return request.copy();
     }
 
+    /** Waits for running declarations, which could bring the parts back. */
+    void remove(Removal removal) {
+        declaring.writeLock().lock();
+        try {
+            wanted.updateAndGet(removal::applyTo);
+        } finally {
+            declaring.writeLock().unlock();
+        }
+    }
+
     boolean isOrdered(String queue) {
         return requireNonNull(wanted.get()).orderedQueues().contains(queue);
     }
@@ -47,7 +61,12 @@ final class BrokerTopology {
     void declareOn(Connection connection, BrokerSession session) throws SQLException {
         if (isDeclaredIn(session)) return;
         var served = List.copyOf(requests);
-        database.callOn(connection, open -> statements.declare(open, requireNonNull(wanted.get())));
+        declaring.readLock().lock();
+        try {
+            database.callOn(connection, open -> statements.declare(open, requireNonNull(wanted.get())));
+        } finally {
+            declaring.readLock().unlock();
+        }
         declaredIn = session;
         for (var each : served) each.complete(null);
         requests.removeIf(CompletableFuture::isDone);

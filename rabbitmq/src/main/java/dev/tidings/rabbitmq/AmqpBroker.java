@@ -4,6 +4,7 @@ import com.rabbitmq.client.Connection;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.internal.background.AllSteps;
+import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -46,6 +48,7 @@ final class AmqpBroker implements Broker {
     private final ConnectionSupervisor consuming;
     private final PublishingSide publishingSide;
     private final ConsumingSide consumingSide;
+    private final QueueAdmin admin;
     private volatile boolean closed;
 
     AmqpBroker(
@@ -68,6 +71,8 @@ final class AmqpBroker implements Broker {
                 "publishing", connectors.apply("publishing"), publishingSide, conditions, environment);
         this.consuming = new ConnectionSupervisor(
                 "consuming", connectors.apply("consuming"), consumingSide, conditions, environment);
+        this.admin = new RabbitQueueAdmin(
+                this::connection, topology, existing, List.of(publishingSide.topology(), consumingSide.topology));
     }
 
     private BrokerStatus publishingStatus() {
@@ -144,14 +149,23 @@ final class AmqpBroker implements Broker {
         }
     }
 
-    /** Uses the consuming connection if there is one, because alarms do not block it. */
+    /** Prefers the consuming connection, because alarms do not block it. */
+    private Optional<Connection> connection() {
+        return Optional.ofNullable(consuming.connection()).or(() -> Optional.ofNullable(publishing.connection()));
+    }
+
     @Override
     public Map<String, QueueDepth> depths(Collection<String> queues) {
-        var connection = consuming.connection() == null ? publishing.connection() : consuming.connection();
+        var connection = connection().orElse(null);
         if (connection == null || queues.isEmpty()) return Map.of();
         var addresses = new HashMap<String, String>();
         for (var reader : consumingSide.readers) addresses.put(reader.queue(), reader.address());
         return QueueDepths.ask(connection, queues, queue -> addresses.getOrDefault(queue, queue));
+    }
+
+    @Override
+    public <T> @Nullable T adapterPort(Class<T> port) {
+        return port == QueueAdmin.class ? port.cast(admin) : null;
     }
 
     @Override

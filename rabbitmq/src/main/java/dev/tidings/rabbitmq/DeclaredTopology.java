@@ -7,6 +7,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
+import dev.tidings.internal.change.Removal;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.time.Duration;
@@ -74,6 +75,28 @@ final class DeclaredTopology {
         return asked;
     }
 
+    /** Waits for a running declaration, which could bring a part back. */
+    void remove(Removal removal) {
+        boolean hasTurn = awaitTurn();
+        try {
+            removePlaces(removal);
+        } finally {
+            if (hasTurn) turn.release();
+        }
+    }
+
+    private synchronized void removePlaces(Removal removal) {
+        for (var topology : requests.keySet()) {
+            var rest = existing.of(removal.applyTo(topology));
+            for (var part : existing.of(topology))
+                if (!rest.contains(part) && places.remove(part) != null) conditions.forget(part.about());
+        }
+    }
+
+    private synchronized boolean isWanted(TopologyPart part) {
+        return places.containsKey(part);
+    }
+
     synchronized boolean isOrdered(String queue) {
         return places.containsKey(new TopologyPart.Queue(queue, true))
                 || places.containsKey(new ExistingParts.Queue(queue, true));
@@ -116,7 +139,7 @@ final class DeclaredTopology {
         for (var part : missing()) {
             hasTurn = hasTurn && awaitTurn();
             try {
-                declareOn(connection, part);
+                if (isWanted(part)) declareOn(connection, part);
             } finally {
                 if (hasTurn) turn.release();
             }
@@ -187,7 +210,7 @@ final class DeclaredTopology {
     }
 
     private Place placeOf(TopologyPart part) {
-        return places.computeIfAbsent(part, fresh -> new Place());
+        return places.getOrDefault(part, new Place());
     }
 
     /** @return null if the broker did not answer, and so may have declared it */
@@ -222,7 +245,10 @@ final class DeclaredTopology {
     /** Completes each request whose parts all exist or were refused. */
     synchronized void tell() {
         requests.forEach((topology, asked) -> {
-            var parts = existing.of(topology).stream().map(places::get).toList();
+            var parts = existing.of(topology).stream()
+                    .map(places::get)
+                    .filter(Objects::nonNull)
+                    .toList();
             if (asked.isDone() || !parts.stream().allMatch(place -> place.inPlace || place.refused != null)) return;
             var refused = parts.stream()
                     .map(place -> place.refused)

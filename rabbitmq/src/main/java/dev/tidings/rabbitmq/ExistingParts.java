@@ -34,7 +34,7 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
     }
 
     /** One more binding would change what the queue receives. On a headers exchange, it would match every message. */
-    private boolean isLeftToOwner(Topology.Binding binding) {
+    boolean isLeftToOwner(Topology.Binding binding) {
         return queues.contains(binding.queue()) && exchanges.contains(binding.exchange());
     }
 

@@ -1,0 +1,113 @@
+package dev.tidings.rabbitmq;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.tidings.BrokerRefusalException;
+import dev.tidings.UnavailableException;
+import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.change.Removal;
+import dev.tidings.spi.QueueDepth;
+import dev.tidings.spi.Topology;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Changes queues over AMQP. Each request has its own channel, because a refusal closes it. */
+record RabbitQueueAdmin(
+        Supplier<Optional<Connection>> connection,
+        TopologyMode mode,
+        ExistingParts existing,
+        List<DeclaredTopology> declared)
+        implements QueueAdmin {
+
+    private interface Request<R> {
+        R on(Channel channel) throws IOException;
+    }
+
+    @Override
+    public @Nullable QueueDepth depthOf(String queue) {
+        var answer = ask("read", new TopologyPart.Queue(queue, false), channel -> channel.queueDeclarePassive(queue));
+        return answer == null ? null : new QueueDepth(answer.getMessageCount(), answer.getConsumerCount());
+    }
+
+    @Override
+    public boolean movesBacklog() {
+        return false;
+    }
+
+    @Override
+    public void rebind(Set<Topology.Binding> removed, Set<Topology.Binding> added) {
+        if (mode != TopologyMode.DECLARE) return;
+        var exchanges = added.stream().map(Topology.Binding::exchange).collect(Collectors.toSet());
+        for (var part : existing.of(new Topology(exchanges, Set.of(), Set.of(), added)))
+            if (!part.isOnlyVerified()) declare(part);
+        var removal = Removal.ofRebind(removed, added);
+        declared.forEach(topology -> topology.remove(removal));
+        for (var each : removal.bindings())
+            if (!existing.isLeftToOwner(each))
+                ask(
+                        "remove",
+                        new TopologyPart.Bound(each),
+                        channel -> channel.queueUnbind(each.queue(), each.exchange(), each.pattern()));
+    }
+
+    private void declare(TopologyPart part) {
+        var answer = ask("declare", part, channel -> {
+            part.declare(channel);
+            return part;
+        });
+        if (answer == null)
+            throw new BrokerRefusalException(
+                    "Cannot declare the " + part.about()
+                            + ": its queue or its exchange does not exist. Declare it first.",
+                    null);
+    }
+
+    /** Counts the consumers itself, because a quorum queue refuses the flag "if-unused". */
+    @Override
+    public void delete(String queue) {
+        var depth = depthOf(queue);
+        if (depth != null && depth.consumers() > 0) throw Removal.hasConsumers(queue);
+        if (depth != null && (mode != TopologyMode.DECLARE || existing.queues().contains(queue)))
+            throw new BrokerRefusalException(
+                    "Tidings does not declare the queue " + queue + ". Let its owner delete it.", null);
+        declared.forEach(topology -> topology.remove(Removal.ofQueue(queue)));
+        if (depth != null) ask("delete", new TopologyPart.Queue(queue, false), channel -> channel.queueDelete(queue));
+    }
+
+    /** Returns null if the broker says that the part does not exist. */
+    private <R> @Nullable R ask(String verb, TopologyPart part, Request<R> request) {
+        var cannot = "Cannot " + verb + " the " + part.about() + ": ";
+        var open = connection.get().orElseThrow(() -> new UnavailableException(cannot + "not connected to the broker"));
+        try (var channel = Channels.open(open)) {
+            return request.on(channel);
+        } catch (IOException | TimeoutException | ShutdownSignalException e) {
+            var refusal = Refusal.of(e);
+            if (refusal == null || isOutage(refusal)) throw new UnavailableException(cannot + Reason.of(e), e);
+            if (refusal.code() == AMQP.NOT_FOUND) return null;
+            var remedy = refusal.code() == AMQP.ACCESS_REFUSED
+                    ? "Give the user " + part.rights()
+                    : part.remedy(refusal.code(), mode);
+            throw new BrokerRefusalException(cannot + refusal.reason() + ". " + remedy + ".", e);
+        }
+    }
+
+    /** RabbitMQ also answers 404 for a queue whose node or process is down. */
+    private static boolean isOutage(Refusal refusal) {
+        return switch (refusal.code()) {
+            case Refusal.NO_ANSWER, AMQP.INTERNAL_ERROR -> true;
+            case AMQP.NOT_FOUND ->
+                Stream.of("is down", "has crashed", "is stopped", "due to timeout")
+                        .anyMatch(refusal.reason()::contains);
+            default -> false;
+        };
+    }
+}
