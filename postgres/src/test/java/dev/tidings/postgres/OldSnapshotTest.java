@@ -62,9 +62,13 @@ class OldSnapshotTest {
             // For this relay the deleted rows are a gap, as after a rollback. The old transaction must not keep it
             // open.
             var first = world.start(application -> application.types(Moved.class));
-            world.execute(DeadRows.insert(1));
-            await().until(() ->
-                    world.count("select count(*) from {schema}.outbox_floor where id > " + inEachLane) == 64);
+            await().until(() -> {
+                if (world.count("select count(*) from {schema}.outbox_floor where id > " + inEachLane) == 64)
+                    return true;
+                // A slow relay may lose its lease before it stores the floors. Its new cursors then need new rows.
+                if (world.outboxDepth() == 0) world.execute(DeadRows.insert(1));
+                return false;
+            });
             first.close();
 
             // Its check reads one lane a second.
