@@ -22,8 +22,10 @@ record OtherAnnotations(Method method, Class<?> beanClass) {
         var bulkhead = find("io.github.resilience4j.bulkhead.annotation.Bulkhead");
         if (AopUtils.isAopProxy(bean)) {
             if (has("org.springframework.cache.annotation.Cacheable"))
-                throw refusal(
-                        "@Cacheable, which would skip the retry after a failed commit. Remove it: the inbox skips duplicates");
+                log.warn(
+                        "{} has @Cacheable. A message that hits the cache counts as handled, even the retry after a failed commit."
+                                + " Each hit is reported. Remove the annotation to be safe: the inbox skips duplicates",
+                        this);
             if (has("io.github.resilience4j.timelimiter.annotation.TimeLimiter"))
                 throw refusal(
                         "@TimeLimiter, which needs another thread. Remove it, and set the subscription's timeout");

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.NameMatchMethodPointcut;
@@ -62,6 +63,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Aspects that repeat a handler, or keep its exception from Tidings. */
@@ -137,9 +140,26 @@ class AspectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Cached.class, TimeLimited.class, OnOtherThreads.class})
+    @ValueSource(classes = {TimeLimited.class, OnOtherThreads.class})
     void an_aspect_that_would_keep_messages_from_the_method_is_refused(Class<?> handler) {
         application(handler).run(context -> assertThat(context).getFailure().hasStackTraceContaining("Remove it"));
+    }
+
+    @Test
+    void a_cached_handler_starts_with_a_warning_and_operators_see_each_retry_that_it_skips(CapturedOutput log) {
+        handleTen(application(Cached.class), Backoff.fixed(Duration.ofMillis(1)).attempts(2));
+
+        assertThat(attempts).contains("HANDLED java.lang.IllegalStateException").doesNotContain("HANDLED null");
+        assertThat(log)
+                .containsOnlyOnce("Cached.on has @Cacheable")
+                .contains("An aspect has not called " + Cached.class.getName());
+    }
+
+    @Test
+    void a_handler_that_is_also_a_rabbit_listener_starts_with_a_warning(CapturedOutput log) {
+        application(AlsoListener.class).run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log).containsOnlyOnce("AlsoListener.on is also a listener");
     }
 
     @Test
@@ -396,7 +416,20 @@ class AspectsTest {
 
     static class Cached {
         @Subscribe(queue = QUEUE)
-        @Cacheable(cacheNames = "ships", key = "'any'")
+        @Cacheable("ships")
+        public void on(ShipSighted ship) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    throw new IllegalArgumentException("the commit fails");
+                }
+            });
+        }
+    }
+
+    static class AlsoListener {
+        @Subscribe(queue = QUEUE)
+        @RabbitListener(queues = "old")
         public void on(ShipSighted ship) {}
     }
 }
