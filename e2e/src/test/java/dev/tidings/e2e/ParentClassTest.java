@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.tidings.BatchHandler;
 import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.MessageHandler;
@@ -21,6 +22,8 @@ import dev.tidings.Subscription;
 import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.monitoring.EndedAttempt;
+import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.net.URI;
@@ -28,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -292,6 +297,104 @@ class ParentClassTest {
         start(enriching, ORDER, PLACED).publish(new OrderEvent());
 
         assertSeen("parent OrderEvent", "audit OrderEvent", "audit Placed");
+    }
+
+    /** Starts a service without inheritance that answers the first count with a subclass. */
+    private void placeAfterCount(boolean takesLists) {
+        var placed = new AtomicBoolean();
+        BatchHandler<Counted> place = (all, tx) -> {
+            if (!placed.getAndSet(true)) tx.publish(new Placed());
+        };
+        var queue = Subscription.of("placing");
+        start(
+                takesLists
+                        ? queue.onBatch(Counted.class, place)
+                        : queue.on(Counted.class, (message, tx) -> place.on(List.of(message), tx)),
+                PLACED);
+        start(Subscription.of("audit").on(Placed.class, noting("audit")), PLACED);
+    }
+
+    private void causeSubclassThenSendAnother(Class<?> parent, EventClass<?>... declared) {
+        var publisher = start(
+                Subscription.of(QUEUE).concurrency(1).on(parent, (message, tx) -> {
+                    seen.add(message.type());
+                    tx.publish(new Counted("7"));
+                }),
+                declared);
+        publisher.publish(new Express());
+        await().until(() -> seen.contains("audit Placed"));
+        publisher.publish(new Express());
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {OrderEvent.class, ShopEvent.class, Audited.class})
+    void the_handler_of_a_declared_parent_skips_a_subclass_that_it_has_caused_through_another_service(Class<?> parent) {
+        placeAfterCount(false);
+
+        causeSubclassThenSendAnother(parent, EventClass.of(parent, "shop.any"), PLACED, EXPRESS);
+
+        assertSeen("express.placed", "audit Placed", "express.placed");
+    }
+
+    @Test
+    void the_handler_of_an_undeclared_parent_also_gets_the_types_that_it_has_caused() {
+        placeAfterCount(true);
+
+        causeSubclassThenSendAnother(ShopEvent.class, PLACED, EXPRESS);
+
+        assertSeen("express.placed", "audit Placed", "order.placed", "express.placed");
+    }
+
+    @Test
+    void a_saga_does_not_begin_again_with_a_subclass_that_it_has_caused_after_a_wait() {
+        placeAfterCount(true);
+        var saga = Saga.named("counting", 1, Counted.class)
+                .startedBy(OrderEvent.class, order -> order.getClass().getSimpleName(), order -> new Counted(order.id))
+                .waitFor(
+                        "urgency",
+                        Counted::id,
+                        wait -> wait.on(Express.class, order -> order.id, (state, order) -> Outcome.proceed(state))
+                                .withoutTimeout())
+                .local("count", (state, tx) -> tx.publish(state).data());
+        var listener = new TidingsListener() {
+            @Override
+            public void attempted(EndedAttempt attempt) {
+                if (attempt.queue().equals("saga.counting")) seen.add("start");
+            }
+        };
+        var tidings = applications.start(each -> each.store(InMemoryStore.create())
+                .event(ORDER)
+                .event(PLACED)
+                .event(EXPRESS)
+                .types(Counted.class)
+                .listener(listener)
+                .saga(saga));
+
+        tidings.publisher().publish(new OrderEvent());
+        assertSeen("start");
+        tidings.publisher().publish(new Express());
+
+        assertSeen("start", "start", "audit Placed", "start");
+        assertThat(tidings.sagas().find("counting", "Express")).isNotNull();
+        assertThat(tidings.sagas().find("counting", "Placed")).isNull();
+    }
+
+    @Test
+    void a_message_passes_on_only_its_latest_valid_marks() {
+        var marks = IntStream.range(0, 100).mapToObj("%08x"::formatted).toList();
+        var publisher = start(
+                Subscription.of(QUEUE)
+                        .on(
+                                Counted.class,
+                                (message, tx) -> seen.add(
+                                        tx.publish(new Placed()).extensions().getOrDefault("tidingsvia", "none"))),
+                PLACED);
+
+        publisher.publish(
+                new Counted("7"), PublishOptions.none().extension("tidingsvia", String.join(" ", marks) + " junk"));
+        publisher.publish(new Counted("8"));
+
+        assertSeen(String.join(" ", marks.subList(68, 100)), "none");
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
-import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,6 +52,7 @@ public final class Inheritance {
             resolved = withFitting(
                     candidates.stream().filter(type -> !leftOut.contains(type)).toList());
         }
+        if (declared.jointHandler() != null) return resolved; // a saga guards its start, and its waits cannot loop
         for (var parent : declared.handled()) resolved = guarded(resolved, parent, candidates);
         return resolved;
     }
@@ -104,14 +104,13 @@ public final class Inheritance {
 
     private QueueSubscription guarded(QueueSubscription resolved, Class<?> parent, List<MessageType> candidates) {
         var inherited = candidates.stream()
+                .filter(subtypes::hasDeclaredParent)
                 .filter(type -> resolved.handled().contains(type.javaClass())
                         && subtypes.nearestTo(type).contains(parent))
                 .toList();
         for (var type : inherited) declared.reach().bindings().warnOfUnasked(type, parent, declared.queue());
-        if (inherited.isEmpty() || Modifier.isAbstract(parent.getModifiers())) return resolved;
-        var own = new OwnSubtypes(
-                declared.queue(),
-                inherited.stream().<Class<?>>map(MessageType::javaClass).toList());
+        if (inherited.isEmpty()) return resolved;
+        var own = new OwnSubtypes(declared.queue(), parent, inherited);
         var handling = declared.handlingOf(parent);
         return resolved.replacing(handling, own.around(handling));
     }

@@ -1,65 +1,75 @@
 package dev.tidings.internal.consumer;
 
 import dev.tidings.BatchHandler;
-import dev.tidings.EventClass;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.pipeline.Handling;
-import dev.tidings.internal.publish.OwnedTransaction;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import dev.tidings.internal.context.CauseMarks;
+import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the handler of a concrete class from getting the subclasses that it has published itself. Such a subclass often
- * only reuses the fields, and the handler would loop. An extension lists the queues that the event comes from.
- *
- * @param inherited the subclasses that the handler gets
+ * Keeps the handler of a declared type from getting the subclasses that it has caused. Such a subclass often only reuses
+ * the fields, and the handler would loop. Immutable.
  */
-record OwnSubtypes(String queue, List<Class<?>> inherited) {
-    private static final String EXTENSION = "tidingsvia";
+public final class OwnSubtypes {
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    private final String mark;
+    private final List<String> inherited;
+
+    OwnSubtypes(String queue, Class<?> parent, List<MessageType> inherited) {
+        this.mark = CauseMarks.markOf(queue + " " + parent.getName());
+        this.inherited = inherited.stream().map(MessageType::name).toList();
+    }
+
+    /** Returns the guard for a queue with one handler. */
+    public static OwnSubtypes of(String queue, Class<?> parent, MessageTypes known) {
+        var subtypes = new Subtypes(known, List.of(parent));
+        return new OwnSubtypes(
+                queue,
+                parent,
+                subtypes.all().stream().filter(subtypes::hasDeclaredParent).toList());
+    }
+
+    public boolean skips(Message<?> message) {
+        boolean isOwn =
+                inherited.contains(message.type()) && CauseMarks.on(message).contains(mark);
+        if (isOwn) log.debug("subclass skipped, {}; this handler has caused it", message);
+        return isOwn;
+    }
+
+    /** Runs work whose messages count as caused by the handler. */
+    public <R extends @Nullable Object> R marking(Callable<R> work) throws Exception {
+        if (inherited.isEmpty()) return work.call();
+        return CauseMarks.<R>around(List.of(), () -> {
+            CauseMarks.add(mark);
+            return work.call();
+        });
+    }
 
     Handling around(Handling handling) {
         return handling.around(this::aroundSingle, this::aroundList);
     }
 
     private <T> MessageHandler<T> aroundSingle(MessageHandler<T> handler) {
-        BatchHandler<T> guarded = aroundList((messages, tx) -> handler.on(messages.getFirst(), tx));
-        return (message, tx) -> guarded.on(List.of(message), tx);
+        return (message, tx) -> {
+            CauseMarks.add(mark);
+            if (!skips(message)) handler.on(message, tx);
+        };
     }
 
     private <T> BatchHandler<T> aroundList(BatchHandler<T> handler) {
         return (messages, tx) -> {
-            var others = messages.stream()
-                    .filter(each -> queuesOf(each).noneMatch(name()::equals))
-                    .toList();
-            if (others.isEmpty()) return;
-            var via = Stream.concat(others.stream().flatMap(this::queuesOf), Stream.of(name()))
-                    .distinct()
-                    .collect(Collectors.joining(" "));
-            var owner = OwnedTransaction.behind(tx);
-            if (owner != null)
-                owner.markWith((event, options) -> isInherited(event) ? options.extension(EXTENSION, via) : options);
-            try {
-                handler.on(others, tx);
-            } finally {
-                if (owner != null) owner.markWith(null);
-            }
+            CauseMarks.add(mark);
+            var others = messages.stream().filter(each -> !skips(each)).toList();
+            if (!others.isEmpty()) handler.on(others, tx);
         };
-    }
-
-    private String name() {
-        return URLEncoder.encode(queue, StandardCharsets.UTF_8);
-    }
-
-    private boolean isInherited(Object event) {
-        return inherited.stream().anyMatch(type -> type.isInstance(EventClass.Carrier.unwrap(event)));
-    }
-
-    private Stream<String> queuesOf(Message<?> message) {
-        var via = message.extensions().get(EXTENSION);
-        return via == null || !isInherited(message.data()) ? Stream.of() : Stream.of(via.split(" ", -1));
     }
 }

@@ -64,9 +64,9 @@ record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen, Cons
         if (Modifier.isAbstract(parent.getModifiers()) || chosen.containsKey(parent) || queue.startsWith("saga."))
             return;
         log.warn(
-                "handler also gets a subclass, queue={} parent={} type={}; if the handler causes this type through another handler, it loops without end."
-                        + " Add a handler for the subclass to this queue, which may be empty. Or, before the queue is"
-                        + " bound to the subclass, name the parent's key in routingKeys",
+                "handler also gets a subclass, queue={} parent={} type={}; it skips only the messages that it has caused."
+                        + " To get all or none, add a handler for the subclass to this queue, which may be empty. Or, before"
+                        + " the queue is bound to the subclass, name the parent's key in routingKeys",
                 queue,
                 parent.getName(),
                 subtype.name());

@@ -6,6 +6,7 @@ import dev.tidings.EventClass;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
+import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
@@ -63,7 +64,7 @@ final class MessageFactory {
     /** Creates a message. Without a correlation in the options, it starts a new chain. */
     <T extends Record> Routed<T> message(T data, PublishOptions given) {
         var type = types.typeOfData(data);
-        var options = interception.publishing(data, given);
+        var options = CauseMarks.onto(interception.publishing(data, given));
         // One reading for id and time: an inbox then needs only one row and one lookup.
         var now = environment.now().truncatedTo(ChronoUnit.MICROS);
         var id = options.id() != null ? options.id() : ids.next(now).toString();

@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,6 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private @Nullable Correlation correlation;
     private @Nullable Runnable beforeEach; // set while each message is stored at its call
     private @Nullable String refusal;
-    private @Nullable BiFunction<Record, PublishOptions, PublishOptions> marking;
     private boolean hasFlushedOldChanges; // they may be older than a savepoint that had no reason to flush
     private boolean isConnected;
     private boolean mustCommit;
@@ -160,22 +158,13 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
             strategy().requireRoom();
             var each = options.get();
             var more = events.stream()
-                    .map(event -> requireNonNull(factory).message(event, marked(event, each)))
+                    .map(event -> requireNonNull(factory).message(event, each))
                     .toList();
             var encoded = pending(more);
             wrote(isMuted ? List.of() : encoded.stream().map(order::next).toList());
             if (beforeEach != null) release(beforeEach);
             return more.stream().map(Routed::message).toList();
         });
-    }
-
-    /** Sets a function that changes the options of each following message; null for none. */
-    public void markWith(@Nullable BiFunction<Record, PublishOptions, PublishOptions> function) {
-        marking = function;
-    }
-
-    private PublishOptions marked(Record event, PublishOptions options) {
-        return marking == null ? options : marking.apply(event, options);
     }
 
     private List<PendingMessage> pending(List<? extends Routed<?>> more) {
@@ -196,7 +185,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     public <T extends Record> ScheduledMessage<T> schedule(Instant due, T event, PublishOptions options) {
         return failures.publishing(() -> {
             var exact = due.truncatedTo(ChronoUnit.MICROS);
-            var routed = requireNonNull(factory).scheduled(event, exact, marked(event, options));
+            var routed = requireNonNull(factory).scheduled(event, exact, options);
             if (!isMuted) {
                 var scheduler = strategy();
                 wrote(List.of());

@@ -97,7 +97,7 @@ public final class SagaEngine {
         SagaRules.require(saga);
         var machine = new SagaMachine<>(saga, environment.random());
         sagas.computeIfAbsent(saga.name(), name -> new SagaVersions(name, store, contexts, ids))
-                .add(new SagaProcess<>(saga, machine, new VersionWaits(saga, waits), parts));
+                .add(new SagaProcess<>(saga, machine, new VersionWaits(saga, waits), waits.types(), parts));
     }
 
     /** Returns the subscriptions for start events, awaited events and replies. */

@@ -5,6 +5,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.StoreException;
 import dev.tidings.Transaction;
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.consumer.OwnSubtypes;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.OtherVersionException;
 import dev.tidings.internal.personal.KeyedFormat;
@@ -52,6 +53,7 @@ final class SagaProcess<S extends Record> {
     private final SagaDefinition<S> saga;
     private final SagaMachine<S> machine;
     private final VersionWaits waits;
+    private final OwnSubtypes ownSubtypes;
     private final Parts parts;
     private final Map<String, Set<Class<?>>> replies = new HashMap<>();
     private final Map<String, Set<Class<?>>> undoings = new HashMap<>();
@@ -65,10 +67,12 @@ final class SagaProcess<S extends Record> {
             URI source,
             SagaContexts contexts) {}
 
-    SagaProcess(SagaDefinition<S> saga, SagaMachine<S> machine, VersionWaits waits, Parts parts) {
+    SagaProcess(SagaDefinition<S> saga, SagaMachine<S> machine, VersionWaits waits, MessageTypes types, Parts parts) {
         this.saga = saga;
         this.machine = machine;
         this.waits = waits;
+        this.ownSubtypes =
+                OwnSubtypes.of(SagaQueues.starts(saga.name()), saga.start().event(), types);
         this.parts = parts;
         saga.commandSteps().forEach(step -> {
             replies.put(step.name(), recordsOf(MessageTypes.repliesTo(step.command())));
@@ -80,6 +84,10 @@ final class SagaProcess<S extends Record> {
 
     SagaDefinition<S> saga() {
         return saga;
+    }
+
+    OwnSubtypes ownSubtypes() {
+        return ownSubtypes;
     }
 
     VersionWaits waits() {
@@ -266,6 +274,12 @@ final class SagaProcess<S extends Record> {
     }
 
     private @Nullable SagaInstance<S> advance(
+            KeptSaga kept, SagaInstance<S> before, Cause cause, Keeping keeping, Transaction tx) throws Exception {
+        // A timer or an awaited event does not bring the mark of the start back.
+        return ownSubtypes.<@Nullable SagaInstance<S>>marking(() -> apply(kept, before, cause, keeping, tx));
+    }
+
+    private @Nullable SagaInstance<S> apply(
             KeptSaga kept, SagaInstance<S> before, Cause cause, Keeping keeping, Transaction tx) throws Exception {
         var decision = machine.decide(before, cause.event(), cause.at(), locals(tx));
         if (!decision.applied()) return null;

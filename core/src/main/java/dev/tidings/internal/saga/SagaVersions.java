@@ -131,8 +131,9 @@ final class SagaVersions {
             Transaction tx,
             Executor logging)
             throws Exception {
+        if (newest.ownSubtypes().skips(message)) return;
         var id = ids.next();
-        if (!newest.begin(id, start, message, tx)) {
+        if (!newest.ownSubtypes().marking(() -> newest.begin(id, start, message, tx))) {
             newest.waits().requireSameScope(String.valueOf(start.key().apply(message.data())), message, tx);
             logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));
             return;

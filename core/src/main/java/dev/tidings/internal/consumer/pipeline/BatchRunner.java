@@ -12,6 +12,7 @@ import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.UnitOfWork;
@@ -306,7 +307,9 @@ public final class BatchRunner {
             handler.on(messages, tx);
             return list;
         });
-        return LogContext.inSpan(tracing, () -> calls.interception().around(messages.getFirst(), work));
+        return CauseMarks.around(
+                messages,
+                () -> LogContext.inSpan(tracing, () -> calls.interception().around(messages.getFirst(), work)));
     }
 
     /** The application has not asked for this batch, so each message stays in its own trace. */
@@ -325,12 +328,10 @@ public final class BatchRunner {
                         .handler() // a batched subscription has no breaker
                         .by(BreakerGate.Permit.FREE, item.inbound().incoming());
         var interception = calls.interception();
-        return LogContext.inBatch(
-                message,
-                tracing,
-                () -> interception.surroundsHandlers()
-                        ? interception.around(message, preparation -> handle(message, handler, preparation, batch))
-                        : handle(message, handler, Interception.NOTHING, batch));
+        Callable<Message<?>> work = () -> interception.surroundsHandlers()
+                ? interception.around(message, preparation -> handle(message, handler, preparation, batch))
+                : handle(message, handler, Interception.NOTHING, batch);
+        return LogContext.inBatch(message, tracing, () -> CauseMarks.around(List.of(message), work));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record

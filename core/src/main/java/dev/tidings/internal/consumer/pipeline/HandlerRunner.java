@@ -10,6 +10,7 @@ import dev.tidings.internal.consumer.intake.Admission;
 import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
+import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.LastWrites;
@@ -21,6 +22,7 @@ import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
 import dev.tidings.spi.store.Failure;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -135,7 +137,7 @@ public final class HandlerRunner {
     private static <T> void call(
             MessageHandler<T> handler, Handling.Bound bound, Attempt attempt, Content content, HandlerCall call)
             throws Exception {
-        new UsedKeys().during(() -> {
+        Callable<Message<T>> work = () -> {
             var message = (Message<T>) attempt.message().forHandler(content, null);
             if (bound.isBookkeeping())
                 return transact(
@@ -147,7 +149,8 @@ public final class HandlerRunner {
                 return transact(handler, message, Interception.NOTHING, call.unitOfWork());
             var seen = inContext(message, bound, attempt, call);
             return call.intercepted(() -> seen, preparation -> transact(handler, seen, preparation, call.unitOfWork()));
-        });
+        };
+        new UsedKeys().during(() -> CauseMarks.around(List.of(requireNonNull(content.message())), work));
     }
 
     private static <T> Message<T> inContext(Message<T> message, Handling.Bound bound, Attempt attempt, HandlerCall call)
