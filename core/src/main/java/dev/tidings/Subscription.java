@@ -276,6 +276,17 @@ public interface Subscription {
         return QueueSubscription.from(this).allowReplyTo(addresses);
     }
 
+    /**
+     * Continues the work of other queues of this service, for the types that they no longer handle: waiting messages,
+     * offsets, duplicate detection, retries, dead letters and order. Use it to rename, split or merge queues. The work
+     * moves when the last instance that reads them has stopped, and moves back after a rollback. It needs a store.
+     *
+     * @param queues none says that this queue does new work, although it looks like a rename
+     */
+    default Subscription formerly(String... queues) {
+        return QueueSubscription.from(this).formerly(queues);
+    }
+
     /** Wraps the handlers that were added so far, for frameworks that bind a context to the thread. */
     Subscription around(UnaryOperator<MessageHandler<?>> wrapping);
 

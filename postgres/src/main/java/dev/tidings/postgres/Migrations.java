@@ -43,7 +43,8 @@ public final class Migrations {
             "V21__short_statements.sql",
             "V22__saga_wait.sql",
             "V23__trends.sql",
-            "V24__active_relay.sql");
+            "V24__active_relay.sql",
+            "V25__changes.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

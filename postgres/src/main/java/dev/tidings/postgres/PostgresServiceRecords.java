@@ -1,5 +1,6 @@
 package dev.tidings.postgres;
 
+import dev.tidings.internal.change.ChangeRecords;
 import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
 import java.sql.PreparedStatement;
@@ -13,7 +14,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Rows of the {@link #TABLES}. The driver sends all statements of a call at once, as one transaction. So an instance
  * that hangs holds no lock.
  */
-final class PostgresServiceRecords implements ServiceRecords {
+final class PostgresServiceRecords implements ServiceRecords, ChangeRecords.Source {
 
     /** A service runs without rights on these tables. */
     static final List<String> TABLES =
@@ -25,7 +26,7 @@ final class PostgresServiceRecords implements ServiceRecords {
 
     /**
      * Renews before it deletes, so a service loses nothing by a long stop. A queue stays lasting, because the broker
-     * keeps it. A saga that has lost steps loses their rows.
+     * keeps it and its bindings. A saga that has lost steps loses their rows.
      */
     private static final String RECORD = LOCK + """
         insert into {schema}.service_queue as q (source, queue, saga, is_lasting)
@@ -65,7 +66,7 @@ final class PostgresServiceRecords implements ServiceRecords {
         delete from {schema}.service_binding b
          where not exists (select from {schema}.service_queue q
                             where q.source = b.source and q.queue = b.queue
-                              and b.seen_at >= q.seen_at - interval '30 days')""";
+                              and (q.is_lasting and b.origins is not null or b.seen_at >= q.seen_at - interval '30 days'))""";
 
     private static final String RETIRE = LOCK + """
         delete from {schema}.service_queue where queue = ?;
@@ -96,6 +97,11 @@ final class PostgresServiceRecords implements ServiceRecords {
                 return statement.execute();
             }
         });
+    }
+
+    @Override
+    public ChangeRecords changes() {
+        return new PostgresChanges(database, schema);
     }
 
     /** Returns none to a role whose grants are older than the table, so that its commands keep working. */

@@ -73,7 +73,11 @@ public final class StoreInspection {
             "saga_event",
             "saga_wait_step",
             "service_instance",
-            "service_trend");
+            "service_trend",
+            "service_revision",
+            "service_declaration",
+            "service_link",
+            "service_dropped");
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """

@@ -119,6 +119,7 @@ final class TablesCheck {
         var needed = new ArrayList<>(StoreInspection.tables());
         needed.removeAll(PostgresServiceRecords.TABLES);
         needed.removeAll(PostgresTrends.TABLES);
+        needed.removeAll(PostgresChanges.TABLES);
         try (var statement = connection.prepareStatement(schema.in(NOT_ALLOWED))) {
             statement.setArray(1, SqlArrays.of(connection, "text", needed, table -> table));
             statement.setArray(2, SqlArrays.of(connection, "text", Migrations.functions(), function -> function));

@@ -5,6 +5,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.MessageHandler;
 import dev.tidings.RawData;
 import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.QueueIdentity;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.spi.MessageTypes;
 import java.util.ArrayList;
@@ -32,6 +33,11 @@ final class DeclaredSubscriptions {
     void add(SubscribeMethod method, UnaryOperator<String> placeholders, ApplicationEventPublisher events) {
         var annotation = method.annotation();
         var queue = queueOf(method, placeholders.apply(annotation.queue()));
+        if (annotation.formerly().length > 0)
+            queue = queue.formerly(Stream.of(annotation.formerly())
+                    .map(placeholders)
+                    .filter(each -> !each.isEmpty())
+                    .toArray(String[]::new));
         if (annotation.broadcast()) queue = queue.broadcast(new Announcement(events, queue.queue()));
         if (method.type() == RawData.class) {
             addPatterns(queue, method, placeholders);
@@ -106,7 +112,11 @@ final class DeclaredSubscriptions {
 
     private static Subscription queueOf(SubscribeMethod method, String queue) {
         try {
-            var subscription = Subscription.of(queue);
+            var origin = QueueIdentity.Origin.of(method.declaringClass());
+            var subscription = QueueSubscription.of(queue).namedIn(origin);
+            if (!queue.equals(method.annotation().queue()))
+                for (var file : List.of("application.yml", "application.yaml", "application.properties"))
+                    subscription = subscription.namedIn(new QueueIdentity.Origin(file, origin.loader()));
             int asked = method.annotation().concurrency();
             return asked == 0 ? subscription : subscription.concurrency(asked);
         } catch (ConfigurationException e) {

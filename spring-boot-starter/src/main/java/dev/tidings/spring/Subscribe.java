@@ -77,4 +77,11 @@ public @interface Subscribe {
      * {@link dev.tidings.Subscription#routingKeys}. <code>${placeholders}</code> are resolved.
      */
     String[] routingKeys() default {};
+
+    /**
+     * The queues whose work this one continues, after a rename, a split or a merge. See
+     * {@link dev.tidings.Subscription#formerly}. An empty text says that there is none. <code>${placeholders}</code> are
+     * resolved.
+     */
+    String[] formerly() default {};
 }

@@ -102,6 +102,10 @@ final class SubscribeMethod implements MethodHandler {
         return type;
     }
 
+    Class<?> declaringClass() {
+        return method.getDeclaringClass();
+    }
+
     /** @throws ConfigurationException if a proxy hides the method */
     void requireReachable() {
         var bean = beans.getBean(beanName);

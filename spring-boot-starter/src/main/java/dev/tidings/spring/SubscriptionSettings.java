@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * The properties {@code tidings.subscriptions.*}. A key is the name of a queue, which contains dots, followed by a
@@ -173,6 +174,12 @@ record SubscriptionSettings(Map<String, String> values, boolean isSlice) {
                 }
             }
         },
+        FORMERLY("formerly") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return subscription.formerly(StringUtils.tokenizeToStringArray(value, ","));
+            }
+        },
         CONCURRENCY("concurrency") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {
@@ -210,7 +217,8 @@ record SubscriptionSettings(Map<String, String> values, boolean isSlice) {
 
     private Map<String, Map<Setting, Value>> byQueue(List<String> queues) {
         var byQueue = new HashMap<String, Map<Setting, Value>>();
-        new TreeMap<>(values).forEach((name, value) -> {
+        new TreeMap<>(values).forEach((indexed, value) -> {
+            var name = indexed.replaceFirst("(?<=\\.formerly)\\.\\d+$", ""); // an element of a YAML list
             var key = "tidings.subscriptions." + name;
             var setting = setting(name, key);
             var queue = unquoted(name.substring(0, name.length() - setting.suffix.length()));
@@ -221,7 +229,12 @@ record SubscriptionSettings(Map<String, String> values, boolean isSlice) {
                         queues.isEmpty()
                                 ? "Remove it, or add a subscription to the queue."
                                 : "Correct the name, or remove it. The queues are: " + String.join(", ", queues) + ".");
-            byQueue.computeIfAbsent(queue, each -> new EnumMap<>(Setting.class)).put(setting, new Value(key, value));
+            byQueue.computeIfAbsent(queue, each -> new EnumMap<>(Setting.class))
+                    .merge(
+                            setting,
+                            new Value(key, value),
+                            (first, next) ->
+                                    setting == Setting.FORMERLY ? new Value(key, first.text() + "," + value) : next);
         });
         return byQueue;
     }

@@ -95,6 +95,10 @@ final class TidingsHealth {
             case DATABASE_SILENT -> "cannot be looked at: " + found.getFirst().reason();
             case HANDLERS_STUCK -> byName(found, same -> (int) sum(same));
             case TICK_FAILS,
+                    QUEUE_MOVING,
+                    QUEUE_RENAMED,
+                    QUEUE_LEFT,
+                    BINDING_LEFT,
                     QUEUE_PAUSED,
                     QUEUE_UNCONSUMED,
                     SNAPSHOT_OLD,

@@ -44,7 +44,12 @@ class PartitionAgesTest {
     @Test
     void a_late_delivery_does_not_hide_an_older_message_from_the_health() {
         var work = new Lookout.Work(
-                Set.of(QUEUE, QUEUE + ".dlq"), () -> holding(Duration.ofMinutes(2)), Map::of, Map::of, Map::of);
+                Set.of(QUEUE, QUEUE + ".dlq"),
+                () -> holding(Duration.ofMinutes(2)),
+                Map::of,
+                Map::of,
+                Map::of,
+                List::of);
         try (var broker = partitioned(Map.of(QUEUE, HOUR))) {
             assertThat(new Lookout(broker, null, work, Environment.system()).all(HOUR))
                     .containsExactly(TroubleKind.QUEUE_LATE.late(QUEUE, 1, HOUR));

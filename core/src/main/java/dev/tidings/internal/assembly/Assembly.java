@@ -12,10 +12,16 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
+import dev.tidings.Trouble;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.KeepAlive;
+import dev.tidings.internal.change.ChangeRecords;
+import dev.tidings.internal.change.ChangeWatch;
+import dev.tidings.internal.change.Declaration;
+import dev.tidings.internal.change.OwnRecord;
+import dev.tidings.internal.change.Parking;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
 import dev.tidings.internal.consumer.Inheritance;
@@ -25,6 +31,7 @@ import dev.tidings.internal.description.ServiceRecorder;
 import dev.tidings.internal.description.ThisInstance;
 import dev.tidings.internal.description.TrendReporter;
 import dev.tidings.internal.eventstore.EventEngine;
+import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.monitoring.AgeBudgets;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.monitoring.HistoryRecorder;
@@ -52,6 +59,7 @@ import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Topology;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.store.DueWork;
+import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
@@ -132,13 +140,21 @@ public final class Assembly {
         var subscriptions = new ArrayList<Subscription>(application.subscriptions());
         if (sagas != null) subscriptions.addAll(sagas.subscriptions());
         subscriptions.replaceAll(each -> Inheritance.resolve(each, types, format, broker));
-        this.consumers = newConsumers(subscriptions, listeners);
+        var inbox = store == null ? null : new LinkedInbox(store.inbox());
+        this.consumers = newConsumers(subscriptions, inbox, listeners);
         var projections = newEventEngine(types);
         this.events = projections == null ? null : projections.events();
-        var recorder = newRecorder(subscriptions);
+        var description = new ServiceDescription(subscriptions, application.sagas(), application.namedTypes());
+        var recorder = newRecorder(description);
         var trends = recorder == null ? null : newTrends(name, subscriptions);
-        this.lookout = newLookout();
-        var housekeeper = newHousekeeper(subscriptions, listeners, relay);
+        var housekeeper = new Housekeeper(environment);
+        var changes = inbox == null ? null : newChanges(name, subscriptions, description, inbox, housekeeper);
+        if (changes != null) {
+            housekeeper.add("changes", changes);
+            requireNonNull(recorder).recordOnly(changes::isSettled);
+        }
+        this.lookout = newLookout(changes == null ? List::of : changes::troubles);
+        addChores(housekeeper, subscriptions, listeners, relay);
         if (recorder != null) messaging.published().whenNew(housekeeper.add("description", recorder));
         if (trends != null) housekeeper.add("trends", trends);
         var topology = consumers.topology().and(exchangesOf(types));
@@ -146,7 +162,8 @@ public final class Assembly {
 
         var parts = new ArrayList<Part>();
         if (store != null) parts.add(Part.startedBy(() -> contact.verify(store, format)));
-        parts.add(Part.startedBy(() -> contact.connect(broker, topology)).at(DISCONNECT, broker::close));
+        parts.add(
+                Part.startedBy(() -> contact.connect(broker, topology, changes)).at(DISCONNECT, broker::close));
         if (trends != null) parts.add(Part.startedBy(() -> trends.start(contact.isDatabaseUp())));
         if (relay != null)
             parts.add(Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));
@@ -243,12 +260,12 @@ public final class Assembly {
                         environment));
     }
 
-    private Consumers newConsumers(List<Subscription> subscriptions, Listeners listeners) {
+    private Consumers newConsumers(List<Subscription> subscriptions, @Nullable Inbox inbox, Listeners listeners) {
         var parts = new Consumers.Parts(
                 broker,
                 format,
                 unitOfWork,
-                store == null ? null : store.inbox(),
+                inbox,
                 store == null ? null : store.unhandled(),
                 store == null ? null : new Horizon(store, environment).guard(store.answers()),
                 store == null ? null : store.pauses(),
@@ -292,11 +309,24 @@ public final class Assembly {
                 environment);
     }
 
-    private @Nullable ServiceRecorder newRecorder(List<Subscription> subscriptions) {
+    private @Nullable ChangeWatch newChanges(
+            String name,
+            List<Subscription> subscriptions,
+            ServiceDescription description,
+            LinkedInbox inbox,
+            Housekeeper housekeeper) {
+        if (store == null || !(store.serviceRecords() instanceof ChangeRecords.Source records)) return null;
+        var declared = Declaration.of(source, broker.system(), subscriptions, description.queues());
+        var parking = new Parking(
+                store.unhandled().messages(), format, blueprint.settings().limits());
+        return new ChangeWatch(
+                new OwnRecord(records.changes(), name, declared),
+                new ChangeWatch.Parts(broker, consumers.inlets(), inbox, parking, housekeeper, environment));
+    }
+
+    private @Nullable ServiceRecorder newRecorder(ServiceDescription description) {
         var records = store == null ? null : store.serviceRecords();
         if (records == null) return null;
-        var application = blueprint.application();
-        var description = new ServiceDescription(subscriptions, application.sagas(), application.namedTypes());
         return new ServiceRecorder(records, source, description, messaging.published(), environment);
     }
 
@@ -313,18 +343,19 @@ public final class Assembly {
                 records, ThisInstance.named(name, source, queues), counts, ages::now, environment::nanoTime);
     }
 
-    private Lookout newLookout() {
+    private Lookout newLookout(Supplier<List<Trouble>> ofChanges) {
         var work = new Lookout.Work(
                 consumers.topology().queues(),
                 consumers::states,
                 ageBudgets::lateMessages,
                 watch::stuck,
-                recurring::failures);
+                recurring::failures,
+                ofChanges);
         return new Lookout(broker, store, work, environment);
     }
 
-    private Housekeeper newHousekeeper(List<Subscription> subscriptions, Listeners listeners, @Nullable Relay relay) {
-        var housekeeper = new Housekeeper(environment);
+    private void addChores(
+            Housekeeper housekeeper, List<Subscription> subscriptions, Listeners listeners, @Nullable Relay relay) {
         if (relay != null) relay.addChoresTo(housekeeper);
         consumers.addChoresTo(housekeeper);
         var sources = new Sampler.Sources(
@@ -342,7 +373,6 @@ public final class Assembly {
         if (announcer != null) housekeeper.add("contracts", announcer);
         var age = blueprint.settings().retention();
         if (store != null && age != null) housekeeper.add("retention", new RetentionKeeper(store, age, housekeeper));
-        return housekeeper;
     }
 
     private static Topology exchangesOf(MessageTypes types) {

@@ -2,6 +2,7 @@ package dev.tidings.internal.assembly;
 
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -9,6 +10,7 @@ import dev.tidings.spi.Topology;
 import dev.tidings.spi.store.Store;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +46,14 @@ final class FirstContact {
         return isDatabaseUp;
     }
 
+    /** @param changes null if the store has no record of the service */
+    void connect(Broker broker, Topology topology, @Nullable ChangeWatch changes) {
+        if (changes == null) connect(broker, topology);
+        else changes.start(isDatabaseUp, topology, part -> connect(broker, part));
+    }
+
     @SuppressWarnings("FutureReturnValueIgnored") // the first future has the result
-    void connect(Broker broker, Topology topology) {
+    private void connect(Broker broker, Topology topology) {
         broker.start();
         var declared = broker.declare(topology).toCompletableFuture();
         var settled = new CountDownLatch(1);

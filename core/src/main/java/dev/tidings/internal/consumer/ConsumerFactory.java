@@ -114,7 +114,7 @@ final class ConsumerFactory {
                 new QueueConsumer.Parts(gates, reader, returns, processor, batches, broadcast),
                 environment);
         if (once != null && batches == null && !subscription.isOrdered())
-            receiver.lookAhead(new LookAhead(queue, consumer::waiting, environment));
+            receiver.lookAhead(new LookAhead(queue, once, consumer::waiting, environment));
         return consumer;
     }
 

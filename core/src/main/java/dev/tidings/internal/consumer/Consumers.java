@@ -111,6 +111,7 @@ public final class Consumers {
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
             requireOneSource(subscription, parts.broker());
             warnOfMissingSubjects(subscription);
+            requireFitForMove(subscription, parts);
             if (!subscription.answers().isEmpty() && parts.answers() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " answers commands and needs a store for the answers. Add one: Tidings.builder().store(…).");
@@ -128,6 +129,15 @@ public final class Consumers {
                 memory == null ? null : memory.keeper(),
                 watchOf(consumers, parts),
                 factory.returnReaders());
+    }
+
+    private static void requireFitForMove(QueueSubscription subscription, Parts parts) {
+        var formerly = subscription.identity().formerly();
+        if (formerly != null && !formerly.isEmpty() && (parts.inbox() == null || subscription.isBroadcast()))
+            throw new ConfigurationException("Subscription " + subscription.queue() + " cannot continue " + formerly
+                    + (subscription.isBroadcast()
+                            ? ", because it is a broadcast. Remove formerly."
+                            : " without a store. Keep the queue's name, or first deploy with a store."));
     }
 
     private static void warnOfShortLists(QueueSubscription subscription, Parts parts) {
@@ -218,6 +228,10 @@ public final class Consumers {
     /** Returns the queues whose messages can wait in the store. */
     public Set<String> storedQueues() {
         return retries.stream().map(ReturnReader::queue).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public Map<String, Inlet> inlets() {
+        return consumers.stream().collect(Collectors.toMap(QueueConsumer::queue, QueueConsumer::inlet));
     }
 
     public void found(DueWork.Found work) {

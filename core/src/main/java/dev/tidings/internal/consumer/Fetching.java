@@ -41,7 +41,7 @@ final class Fetching {
     private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
     private final QueueSubscription subscription;
-    private final Broker broker;
+    private final Inlet inlet;
     private final QueueConsumer.Parts parts;
     private final Gates gates;
     private final Consumer<InboundMessage> receiver;
@@ -60,7 +60,7 @@ final class Fetching {
             Consumer<InboundMessage> receiver,
             Environment environment) {
         this.subscription = subscription;
-        this.broker = broker;
+        this.inlet = new Inlet(subscription, broker);
         this.parts = parts;
         this.gates = parts.gates();
         this.receiver = receiver;
@@ -76,6 +76,10 @@ final class Fetching {
                 : new SingleHandOver(subscription, canPostpone(), holders);
         this.stoppedAt = environment.nanoTime();
         gates.breaker().onChange(task::wake);
+    }
+
+    Inlet inlet() {
+        return inlet;
     }
 
     /** Begins to consume before it returns, if the gates are open. */
@@ -174,7 +178,7 @@ final class Fetching {
         var broadcast = parts.broadcast();
         handOver.began(
                 broadcast == null
-                        ? broker.consume(subscription.queue(), handOver.prefetch(), holding)
+                        ? inlet.consume(handOver.prefetch(), holding)
                         : broadcast.consume(handOver.prefetch(), holding));
     }
 

@@ -151,6 +151,10 @@ final class QueueConsumer {
         }
     }
 
+    Inlet inlet() {
+        return fetching.inlet();
+    }
+
     String queue() {
         return subscription.queue();
     }

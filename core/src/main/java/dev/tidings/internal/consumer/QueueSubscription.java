@@ -23,6 +23,7 @@ import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.PatternHandlings;
 import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
@@ -119,7 +120,8 @@ public final class QueueSubscription implements Subscription {
 
     /** @throws ConfigurationException if the queue name is invalid */
     public static QueueSubscription of(String queue) {
-        return new QueueSubscription(queue, Map.of(), PatternHandlings.NONE, ConsumerSettings.DEFAULT, Reach.DEFAULT);
+        return new QueueSubscription(queue, Map.of(), PatternHandlings.NONE, ConsumerSettings.DEFAULT, Reach.DEFAULT)
+                .namedIn(QueueIdentity.Origin.ofCaller());
     }
 
     /** @throws IllegalArgumentException if an application has implemented the interface */
@@ -331,6 +333,27 @@ public final class QueueSubscription implements Subscription {
     @Override
     public QueueSubscription allowReplyTo(String... addresses) {
         return new QueueSubscription(queue, handlers, patterns, settings, reach.replyingTo(List.of(addresses)));
+    }
+
+    @Override
+    public QueueSubscription formerly(String... queues) {
+        for (var former : queues)
+            if (!Correlation.isValidId(former) || former.equals(queue))
+                throw invalid("formerly needs the name of another queue, not '" + LogText.of(former) + "'.");
+        return with(new QueueIdentity(Set.copyOf(List.of(queues)), Set.of()));
+    }
+
+    /** Adds a file that may spell the queue's name. */
+    public QueueSubscription namedIn(QueueIdentity.Origin file) {
+        return with(new QueueIdentity(null, Set.of(file)));
+    }
+
+    private QueueSubscription with(QueueIdentity more) {
+        return new QueueSubscription(queue, handlers, patterns, settings, reach.knownAs(more));
+    }
+
+    public QueueIdentity identity() {
+        return reach.identity();
     }
 
     Reach reach() {

@@ -13,20 +13,31 @@ import java.util.stream.Stream;
  * @param isBroadcast whether each instance gets every message
  * @param whenMissed empty unless it is a broadcast
  */
-record Reach(boolean isBroadcast, List<Runnable> whenMissed, AllowedReplies replies, TypeBindings bindings) {
+record Reach(
+        boolean isBroadcast,
+        List<Runnable> whenMissed,
+        AllowedReplies replies,
+        TypeBindings bindings,
+        QueueIdentity identity) {
 
-    static final Reach DEFAULT = new Reach(false, List.of(), AllowedReplies.TEMPORARY, TypeBindings.DEFAULT);
+    static final Reach DEFAULT =
+            new Reach(false, List.of(), AllowedReplies.TEMPORARY, TypeBindings.DEFAULT, QueueIdentity.UNKNOWN);
 
     Reach boundBy(TypeBindings other) {
-        return new Reach(isBroadcast, whenMissed, replies, other);
+        return new Reach(isBroadcast, whenMissed, replies, other, identity);
+    }
+
+    Reach knownAs(QueueIdentity more) {
+        return new Reach(isBroadcast, whenMissed, replies, bindings, identity.and(more));
     }
 
     Reach broadcast(Collection<Runnable> more) {
-        return new Reach(true, with(more), replies, bindings);
+        return new Reach(true, with(more), replies, bindings, identity);
     }
 
     Reach replyingTo(Collection<String> addresses) {
-        return new Reach(isBroadcast, whenMissed, replies.and(new AllowedReplies(Set.copyOf(addresses))), bindings);
+        return new Reach(
+                isBroadcast, whenMissed, replies.and(new AllowedReplies(Set.copyOf(addresses))), bindings, identity);
     }
 
     /** @throws ConfigurationException if only one is a broadcast; the handlers of the other would lose their guarantee */
@@ -35,7 +46,11 @@ record Reach(boolean isBroadcast, List<Runnable> whenMissed, AllowedReplies repl
             throw new ConfigurationException("Subscription " + queue + ": only some of its handlers are a broadcast."
                     + " Make all of them a broadcast, or give these a queue of their own.");
         return new Reach(
-                isBroadcast, with(other.whenMissed), replies.and(other.replies), bindings.and(other.bindings.chosen()));
+                isBroadcast,
+                with(other.whenMissed),
+                replies.and(other.replies),
+                bindings.and(other.bindings.chosen()),
+                identity.and(other.identity));
     }
 
     private List<Runnable> with(Collection<Runnable> more) {

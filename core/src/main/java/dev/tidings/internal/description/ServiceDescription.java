@@ -92,7 +92,7 @@ public final class ServiceDescription {
         return type.name().startsWith("tidings.") && type.dataClass().getName().startsWith("dev.tidings.internal.");
     }
 
-    List<Queue> queues() {
+    public List<Queue> queues() {
         return List.copyOf(queues);
     }
 

@@ -7,6 +7,8 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,7 @@ public final class ServiceRecorder implements Chore {
     private final ServiceDescription description;
     private final PublishedTypes published;
     private final Environment environment;
+    private Predicate<String> isSettled = queue -> true;
     private int recordedTypes;
     private boolean isFailing;
     private long dueAt;
@@ -54,6 +57,19 @@ public final class ServiceRecorder implements Chore {
         dueAt = environment.nanoTime() + (isDatabaseUp && !isFailing ? RENEWAL.toNanos() : 0);
     }
 
+    /** Leaves out the bindings of the other queues, because a recorded binding counts as bound. Call it before the start. */
+    public void recordOnly(Predicate<String> settledQueues) {
+        isSettled = settledQueues;
+    }
+
+    private List<ServiceRecords.Queue> settledQueues() {
+        return description.queues().stream()
+                .map(each -> !each.isLasting() || isSettled.test(each.name())
+                        ? each
+                        : new ServiceRecords.Queue(each.name(), each.saga(), true, List.of()))
+                .toList();
+    }
+
     private boolean hasNews() {
         return !isFailing && published.all().size() > recordedTypes;
     }
@@ -78,7 +94,7 @@ public final class ServiceRecorder implements Chore {
     private Duration record() {
         var observed = published.all();
         try {
-            records.record(source, description.queues(), description.publications(observed), description.steps());
+            records.record(source, settledQueues(), description.publications(observed), description.steps());
             recordedTypes = observed.size();
             isFailing = false;
             hasWarned = false;

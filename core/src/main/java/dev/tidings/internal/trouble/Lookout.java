@@ -44,7 +44,8 @@ public final class Lookout {
             Supplier<List<ConsumerState>> consumers,
             Supplier<Map<String, Duration>> overBudget,
             Supplier<Map<String, Integer>> stuckHandlers,
-            Supplier<Map<String, String>> failingTicks) {}
+            Supplier<Map<String, String>> failingTicks,
+            Supplier<List<Trouble>> changes) {}
 
     public Lookout(Broker broker, @Nullable Store store, Work work, Environment environment) {
         this.broker = broker;
@@ -88,12 +89,14 @@ public final class Lookout {
                 .orElse(own));
     }
 
-    /** An instance leaves a queue on purpose during a pause, and while its circuit breaker is open. */
+    /** An instance leaves a queue on purpose during a pause or a move, and while its circuit breaker is open. */
     private static boolean isExplained(Trouble trouble, List<Trouble> all) {
         return TroubleKind.QUEUE_UNCONSUMED.is(trouble)
                 && all.stream()
                         .anyMatch(other -> other.name().equals(trouble.name())
-                                && (TroubleKind.QUEUE_PAUSED.is(other) || TroubleKind.CIRCUIT_BREAKER_OPEN.is(other)));
+                                && (TroubleKind.QUEUE_PAUSED.is(other)
+                                        || TroubleKind.QUEUE_MOVING.is(other)
+                                        || TroubleKind.CIRCUIT_BREAKER_OPEN.is(other)));
     }
 
     private static List<Trouble> findIn(Store store) {
@@ -129,6 +132,8 @@ public final class Lookout {
             case CIRCUIT_BREAKER_OPEN -> consumers.stream().flatMap(Lookout::withheld);
             case HANDLERS_STUCK -> each(work.stuckHandlers(), (queue, count) -> kind.at(queue, count, ""));
             case TICK_FAILS -> each(work.failingTicks(), (name, reason) -> kind.at(name, 1, reason));
+            case QUEUE_MOVING, QUEUE_RENAMED, QUEUE_LEFT, BINDING_LEFT ->
+                work.changes().get().stream().filter(kind::is);
             case BROKER_REFUSES ->
                 broker.conditions().stream()
                         .map(each -> kind.at(each.about(), 1, each.reason() + ". " + each.remedy()));

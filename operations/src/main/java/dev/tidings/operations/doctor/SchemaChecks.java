@@ -62,6 +62,10 @@ final class SchemaChecks {
                     CIRCUIT_BREAKER_OPEN,
                     HANDLERS_STUCK,
                     TICK_FAILS,
+                    QUEUE_MOVING,
+                    QUEUE_RENAMED,
+                    QUEUE_LEFT,
+                    BINDING_LEFT,
                     BROKER_REFUSES,
                     BROKER_BLOCKED,
                     BROKER_DISCONNECTED -> List.of(instances);

@@ -8,6 +8,7 @@ import dev.tidings.StoreException;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.inbox.InboxKeeper;
+import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.internal.inbox.SlowestPartition;
 import dev.tidings.internal.publish.LastWrites;
@@ -69,6 +70,14 @@ public final class IdempotentReceiver {
         public static Memory of(Inbox inbox, Duration retention, Broker broker, Environment environment) {
             var keeper = new InboxKeeper(inbox, retention, new SlowestPartition(broker, environment));
             return new Memory(inbox, new SharedInboxQuery(inbox), keeper);
+        }
+
+        String consumerOf(String queue, @Nullable String type) {
+            return inbox instanceof LinkedInbox linked ? linked.consumerOf(queue, type) : queue;
+        }
+
+        InboxKey keyOf(String queue, Message<?> message) {
+            return InboxKey.of(consumerOf(queue, message.type()), message);
         }
     }
 
@@ -138,7 +147,7 @@ public final class IdempotentReceiver {
     }
 
     private Inbox.Sought sought(Message<?> message) {
-        return new Inbox.Sought(InboxKey.of(queue, message), blocking ? message.subject() : null);
+        return new Inbox.Sought(requireNonNull(memory).keyOf(queue, message), blocking ? message.subject() : null);
     }
 
     /** Returns whether a copy of a stored message has taken effect. */
@@ -148,7 +157,7 @@ public final class IdempotentReceiver {
     }
 
     private boolean isInInbox(Message<?> message, Memory memory) throws InterruptedException {
-        var sought = Inbox.Sought.of(InboxKey.of(queue, message));
+        var sought = Inbox.Sought.of(memory.keyOf(queue, message));
         return fromStore(() -> memory.looks().look(sought)) == DeduplicationResult.SEEN;
     }
 
@@ -227,7 +236,9 @@ public final class IdempotentReceiver {
      */
     public boolean rememberAll(Connection transaction, List<Message<?>> messages) throws SQLException {
         if (memory == null) return true;
-        var keys = messages.stream().map(each -> InboxKey.of(queue, each)).toList();
+        var keys = messages.stream()
+                .map(each -> requireNonNull(memory).keyOf(queue, each))
+                .toList();
         var inbox = memory.inbox();
         return LastWrites.held(transaction, () -> inbox.add(transaction, keys));
     }

@@ -28,14 +28,20 @@ public final class LookAhead implements SharedInboxQuery.Followers {
     private static final int SLOTS = 1_024;
 
     private final String queue;
+    private final IdempotentReceiver.Memory memory;
     private final IntFunction<List<InboundMessage>> waiting;
     private final Environment environment;
     /** Counts the ended turns by the hash of their id. A collision costs a query. */
     private final AtomicIntegerArray turns = new AtomicIntegerArray(SLOTS);
 
     /** @param waiting returns the first waiting deliveries, up to a number */
-    public LookAhead(String queue, IntFunction<List<InboundMessage>> waiting, Environment environment) {
+    public LookAhead(
+            String queue,
+            IdempotentReceiver.Memory memory,
+            IntFunction<List<InboundMessage>> waiting,
+            Environment environment) {
         this.queue = queue;
+        this.memory = memory;
         this.waiting = waiting;
         this.environment = environment;
     }
@@ -66,7 +72,7 @@ public final class LookAhead implements SharedInboxQuery.Followers {
         var time = born == null ? properties.timestamp() : born;
         if (time == null || !time.isAfter(Instant.EPOCH) || time.getEpochSecond() > Integer.MAX_VALUE * 2L) return null;
         try {
-            return new InboxKey(queue, new URI(source), id, time);
+            return new InboxKey(memory.consumerOf(queue, properties.type()), new URI(source), id, time);
         } catch (URISyntaxException e) {
             return null;
         }
@@ -84,6 +90,7 @@ public final class LookAhead implements SharedInboxQuery.Followers {
     /** A timestamp is cut to seconds. An earlier time is forgotten sooner, so its answer also holds for the later one. */
     private static boolean covers(InboxKey asked, InboxKey key) {
         if (!asked.id().equals(key.id())
+                || !asked.consumer().equals(key.consumer())
                 || !asked.source().toString().equals(key.source().toString())) return false;
         return asked.time().equals(key.time())
                 || (TimeOrderedIds.timeOf(key.id()) == null && asked.time().isBefore(key.time()));

@@ -9,7 +9,6 @@ import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.UnhandledMessages;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +101,7 @@ public final class Postponement {
     private DeduplicationResult lookUp(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var known = memory;
         if (known == null) return DeduplicationResult.UNSEEN;
-        var key = InboxKey.of(inbound.incoming().queue(), message);
+        var key = known.keyOf(inbound.incoming().queue(), message);
         return fromStore(() -> known.looks().look(new Inbox.Sought(key, blocking ? message.subject() : null)));
     }
 

@@ -1,0 +1,69 @@
+package dev.tidings.internal.change;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The refusals and the troubles of a change, each with its remedy. */
+final class ChangeTexts {
+    private static final String TOOL = "./tidings queues ";
+
+    private ChangeTexts() {}
+
+    static String otherTransport(ServicePast.Instance other, String transport) {
+        return "The instance " + other.name() + " uses this store with " + other.transport()
+                + ", and this one would use "
+                + transport
+                + ". Each would send the other's messages to the wrong place. Set the same transport. To change it,"
+                + " see docs/guide/transports.md. A killed instance counts for half a minute.";
+    }
+
+    static String twoHeirs(Route one, Route other) {
+        return "The queues " + one.queue() + " and " + other.queue() + " both get " + one.what()
+                + ", but only one can continue its work. Give the other handler a queue with a new name and "
+                + formerly("") + ". It gets only new messages.";
+    }
+
+    static String twoFormers(Route heir, Route one, Route other) {
+        return "Subscription " + heir.queue() + " cannot continue both " + one.queue() + " and " + other.queue()
+                + ", because each has its own progress with " + one.what()
+                + ". Keep both subscriptions. Or first remove that"
+                + " handler from one, deploy, and run " + TOOL + "unbind with its name.";
+    }
+
+    static String rename(Differences.Rename rename) {
+        var queue = rename.route().queue();
+        var former = rename.former().route().queue();
+        return "Subscription " + queue + " seems to replace the queue " + former + ", which also gets "
+                + rename.route().what()
+                + ". Messages would take effect twice, or stay there. To continue its work, add "
+                + formerly(former) + ", or the property tidings.subscriptions[" + queue + "].formerly=" + former
+                + ". If it does other work, add the same without the name.";
+    }
+
+    private static String formerly(String queue) {
+        return ".formerly(" + (queue.isEmpty() ? "" : '"' + queue + '"') + ")";
+    }
+
+    static String leftBindings(String queue, List<Route> routes) {
+        var bindings = routes.stream()
+                .map(each -> each.type().isEmpty()
+                                || each.key().isEmpty()
+                                || each.key().equals(each.type())
+                        ? each.what()
+                        : each.type() + " with the key " + each.key());
+        return "It still gets " + bindings.distinct().collect(Collectors.joining(", "))
+                + ", which no running instance subscribes to. Deploy the handler again, or run " + TOOL + "unbind "
+                + queue;
+    }
+
+    static String leftQueue(String queue) {
+        return "Messages wait, and no running instance subscribes to it. Start one, or add " + formerly(queue)
+                + " to the subscription that replaces it. If nobody needs the messages, run " + TOOL + "remove "
+                + queue;
+    }
+
+    static String foreignConsumers(String queue) {
+        return "the queue " + queue + " has a consumer. If it belongs to another service, run " + TOOL + "forget "
+                + queue;
+    }
+}

@@ -1,0 +1,268 @@
+package dev.tidings.internal.change;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.tidings.internal.change.ServicePast.Recorded;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What separates a version of a service from the store's record. A pure function of the two. Immutable. */
+final class Differences {
+    private final Declaration declared;
+    private final ServicePast past;
+
+    /** The recorded routes that this version lacks. */
+    private final List<Recorded> undeclared;
+
+    private final Links links;
+    private final Set<Route> unfinished;
+    private final Set<Route> inherited;
+
+    /**
+     * A route that seems to have changed its queue without {@code formerly}.
+     *
+     * @param isCertain whether the file that spelled the former name has been edited
+     */
+    record Rename(Route route, Recorded former, boolean isCertain) {}
+
+    private record Pair(Route own, Recorded former) {
+        Route old() {
+            return former.route();
+        }
+    }
+
+    Differences(Declaration declared, ServicePast past) {
+        this.declared = declared;
+        this.past = past;
+        this.undeclared = past.routes().stream()
+                .filter(each -> !declared.routes().contains(each.route()))
+                .toList();
+        this.links = past.links()
+                .and(pairs().filter(pair -> isNamed(pair) && (past.isNew(pair.own()) || wasRenamed(pair)))
+                        .map(Differences::linkOf)
+                        .toList());
+        this.unfinished = past.routes().stream()
+                .filter(each -> each.isLeaving()
+                        && links.familyOf(each.route()).stream().anyMatch(declared::has))
+                .map(Recorded::route)
+                .collect(toSet());
+        this.inherited = pairs().filter(this::isLinked).map(Pair::old).collect(toSet());
+    }
+
+    /** Returns each declared route with each undeclared one that brings its messages to another queue. */
+    private Stream<Pair> pairs() {
+        return undeclared.stream()
+                .flatMap(former -> declared.routes().stream()
+                        .filter(own -> !former.route().isOn(own.queue()) && own.overlaps(former.route()))
+                        .map(own -> new Pair(own, former)));
+    }
+
+    private boolean isNamed(Pair pair) {
+        return !Collections.disjoint(
+                declared.queueOf(pair.own()).formerQueues(), past.links().familyOf(pair.old()));
+    }
+
+    private boolean isLinked(Pair pair) {
+        return links.join(pair.own(), pair.old());
+    }
+
+    private boolean wasRenamed(Pair pair) {
+        return isRenamed(pair.own(), pair.old()) || isRenamed(pair.old(), pair.own());
+    }
+
+    private boolean isRenamed(Route route, Route former) {
+        return past.recordsOf(route).anyMatch(each -> former.isOn(each.renamedFrom()));
+    }
+
+    private static Links.Link linkOf(Pair pair) {
+        return new Links.Link(pair.own().queue(), pair.old().queue(), pair.own().type());
+    }
+
+    Declaration declared() {
+        return declared;
+    }
+
+    ServicePast past() {
+        return past;
+    }
+
+    /** Returns the recorded links, and those that the next move adds. */
+    Links links() {
+        return links;
+    }
+
+    boolean areNone() {
+        return undeclared.isEmpty()
+                && links.all().isEmpty()
+                && past.queues().dropped().isEmpty();
+    }
+
+    /** Returns why this version must not run, whatever the queues hold. */
+    Optional<String> refusal() {
+        return otherTransport().or(this::twoHeirs).or(this::twoFormers);
+    }
+
+    private Optional<String> otherTransport() {
+        return past.others().stream()
+                .filter(other ->
+                        !other.transport().isEmpty() && !other.transport().equals(declared.transport()))
+                .findFirst()
+                .map(other -> ChangeTexts.otherTransport(other, declared.transport()));
+    }
+
+    /** Two queues of one family share their inbox entries, so each would skip what the other has handled. */
+    private Optional<String> twoHeirs() {
+        for (var one : declared.routes()) {
+            var family = links.familyOf(one);
+            boolean isNewQueue = !past.queues().all().contains(one.queue());
+            var named = isNewQueue ? declared.queueOf(one).formerQueues() : Set.<String>of();
+            if (family.size() == 1 && named.isEmpty()) continue;
+            for (var other : declared.routes()) {
+                boolean hasPattern = one.type().isEmpty() || other.type().isEmpty();
+                if (other.isOn(one.queue()) || !(hasPattern ? one.sharesKeysWith(other) : one.overlaps(other)))
+                    continue;
+                if (!Collections.disjoint(family, links.familyOf(other))
+                        || (named.contains(other.queue()) && !past.isNew(other)))
+                    return Optional.of(ChangeTexts.twoHeirs(one, other));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Two queues that have each handled a type are at different messages, so no handler can continue both. */
+    private Optional<String> twoFormers() {
+        var named = pairs().filter(this::isNamed).toList();
+        for (var pair : named) {
+            var old = pair.old();
+            if (!isLinked(pair)) {
+                boolean hasMoved = past.links().all().stream()
+                        .anyMatch(link -> pair.own().isOn(link.queue()) && old.isOn(link.former()));
+                if (declared.has(old.queue()) || hasMoved) continue;
+                return Optional.of(ChangeTexts.twoFormers(pair.own(), pair.own(), old));
+            }
+            for (var other : named)
+                if (links.join(old, other.old())
+                        && !past.links().join(old, other.old())
+                        && !wasRenamed(new Pair(old, other.former())))
+                    return Optional.of(ChangeTexts.twoFormers(pair.own(), old, other.old()));
+        }
+        return Optional.empty();
+    }
+
+    List<Rename> renames() {
+        return pairs().filter(this::seemsRenamed)
+                .map(pair -> new Rename(pair.own(), pair.former(), past.isNew(pair.own()) && isEdited(pair)))
+                .toList();
+    }
+
+    private boolean seemsRenamed(Pair pair) {
+        var former = pair.former();
+        if (!declared.queueOf(pair.own()).mayBeRenamed() || former.isOfSaga() || inherited.contains(pair.old()))
+            return false;
+        if (!past.isNew(pair.own())) return wasRenamed(pair);
+        boolean continuesAnother = inherited.stream().anyMatch(each -> links.join(each, pair.own()));
+        return !continuesAnother && former.isRecent() && (former.source().equals(declared.source()) || isEdited(pair));
+    }
+
+    private boolean isEdited(Pair pair) {
+        var name = pair.old().queue();
+        return declared.queueOf(pair.own()).origins().entrySet().stream()
+                .anyMatch(file -> pair.former().origins().contains(file.getKey())
+                        && (declared.has(name) || !file.getValue().test(name)));
+    }
+
+    /** Returns the queue to record as the probable former one of a declared route. */
+    @Nullable
+    String renamedFrom(Route route, List<Rename> renames) {
+        return renames.stream()
+                .filter(each -> each.route().equals(route))
+                .map(each -> each.former().route())
+                .filter(former -> past.isNew(route) || isRenamed(route, former))
+                .map(Route::queue)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the routes that the next move ends. A move that has begun comes first, because it has older messages. */
+    Set<Route> leaving() {
+        return unfinished.isEmpty() ? inherited : unfinished;
+    }
+
+    /** Returns the routes that get the messages of those that are leaving. */
+    Set<Route> arriving() {
+        var candidates = unfinished.isEmpty()
+                ? declared.routes().stream()
+                : past.routes().stream().map(Recorded::route).filter(each -> !unfinished.contains(each));
+        return candidates.filter(each -> continues(each, leaving())).collect(toSet());
+    }
+
+    /** Returns what to record before the next move. */
+    ChangeRecords.Step beginning() {
+        if (!unfinished.isEmpty()) return ChangeRecords.Step.NONE;
+        var made = pairs().filter(this::isLinked).map(Differences::linkOf).collect(toSet());
+        return new ChangeRecords.Step(made, inherited, Set.of());
+    }
+
+    /** Returns whether a declared route must wait for a move before it is bound. */
+    boolean isDeferred(Route route) {
+        return continues(route, unfinished) || continues(route, inherited);
+    }
+
+    private boolean continues(Route route, Set<Route> formers) {
+        return formers.stream().anyMatch(each -> links.join(each, route));
+    }
+
+    boolean isInherited(Route route) {
+        return inherited.contains(route);
+    }
+
+    /** Returns the declared queues that a move takes work from or brings work to. */
+    Set<String> concerned() {
+        return Stream.of(
+                        unfinished,
+                        inherited,
+                        arriving(),
+                        declared.routes().stream().filter(this::isDeferred).toList())
+                .flatMap(routes -> Route.queuesOf(routes).stream())
+                .filter(declared::has)
+                .collect(toSet());
+    }
+
+    /** Returns the routes of this service that no version wants any more. Sagas watch their own queues. */
+    List<Recorded> leftovers() {
+        return undeclared.stream()
+                .filter(each -> !each.isWanted() && !each.isOfSaga() && !each.isLeaving() && !isInherited(each.route()))
+                .filter(each -> each.source().equals(declared.source())
+                        || declared.has(each.route().queue()))
+                .toList();
+    }
+
+    /** Returns the queues that have stored messages of a type that a declared queue has taken over. */
+    Set<String> withStrays() {
+        return declared.routes().stream()
+                .flatMap(own -> links.familyOf(own).stream()
+                        .filter(queue -> !own.isOn(queue) && past.hasStored(queue, own.type()))
+                        .filter(queue -> declared.routes().stream()
+                                .noneMatch(
+                                        each -> each.isOn(queue) && each.type().equals(own.type()))))
+                .collect(toSet());
+    }
+
+    /** Returns the former queues that have no routes left. Messages may still be sent straight to them. */
+    Set<String> vacated() {
+        var queues = new TreeSet<String>();
+        for (var own : declared.routes()) {
+            queues.addAll(links.familyOf(own));
+            queues.addAll(declared.queueOf(own).formerQueues());
+        }
+        queues.retainAll(past.queues().all());
+        queues.removeIf(queue -> declared.has(queue) || past.isDeclaredByOthers(queue));
+        for (var each : past.routes()) queues.remove(each.route().queue());
+        return queues;
+    }
+}

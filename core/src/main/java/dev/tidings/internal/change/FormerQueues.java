@@ -1,0 +1,66 @@
+package dev.tidings.internal.change;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.Subscription;
+import dev.tidings.TidingsException;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.QueueDepth;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The broker's queues that this version does not read as its own. Used by one thread at a time. */
+final class FormerQueues {
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    /** RabbitMQ logs an error for each question about a missing queue. */
+    private static final Duration MISSING_FOR = Duration.ofMinutes(10);
+
+    private final Broker broker;
+    private final Environment environment;
+    private final Map<String, Long> missingSince = new HashMap<>();
+
+    FormerQueues(Broker broker, Environment environment) {
+        this.broker = broker;
+        this.environment = environment;
+    }
+
+    /** @throws ConfigurationException if the broker cannot change its queues */
+    QueueAdmin admin() {
+        var admin = broker.adapterPort(QueueAdmin.class);
+        if (admin != null) return admin;
+        throw new ConfigurationException("This broker cannot move work between queues. If it wraps a broker of Tidings,"
+                + " forward Broker.adapterPort. Otherwise keep the names of the queues.");
+    }
+
+    boolean movesBacklog() {
+        var admin = broker.adapterPort(QueueAdmin.class);
+        return admin != null && admin.movesBacklog();
+    }
+
+    /** A missing queue is empty. Throws if the broker does not tell. */
+    QueueDepth depthOf(String queue) {
+        return Objects.requireNonNullElse(admin().depthOf(queue), new QueueDepth(0, 0));
+    }
+
+    /** Returns false if the broker does not tell. Other parts report its outage. */
+    boolean hasMessages(String queue) {
+        long now = environment.nanoTime();
+        missingSince.values().removeIf(since -> now - since > MISSING_FOR.toNanos());
+        if (missingSince.containsKey(queue)) return false;
+        try {
+            var admin = broker.adapterPort(QueueAdmin.class);
+            var depth = admin == null ? broker.depths(List.of(queue)).get(queue) : admin.depthOf(queue);
+            if (depth == null && admin != null) missingSince.put(queue, now);
+            return depth != null && depth.waiting() > 0;
+        } catch (TidingsException e) {
+            log.debug("depth unknown, queue={}: {}", queue, e.getMessage());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.tidings.internal.change;
+
+import dev.tidings.internal.change.ServicePast.Recorded;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the queue for each message of a former queue. That is the former queue itself for the types that stay there.
+ *
+ * @param routes those that stay come first
+ * @param fallback gets the messages that no route explains, such as those of a binding that a person has made
+ */
+record Heirs(String former, List<Route> routes, String fallback) {
+
+    static Heirs of(String former, Differences differences) {
+        var declared = differences.declared();
+        var staying = Stream.concat(
+                        declared.routes().stream(),
+                        differences.past().routes().stream().map(Recorded::route))
+                .filter(each -> each.isOn(former) && !differences.isInherited(each));
+        var heirs = declared.routes().stream()
+                .filter(each ->
+                        !each.isOn(former) && differences.links().familyOf(each).contains(former))
+                .toList();
+        if (heirs.isEmpty() && !declared.has(former)) // the links have expired
+        heirs = declared.routes().stream()
+                .filter(each -> declared.queueOf(each).formerQueues().contains(former))
+                .toList();
+        boolean keepsRest = declared.has(former)
+                || heirs.isEmpty()
+                || differences.past().queues().dropped().contains(former);
+        return new Heirs(
+                former,
+                Stream.concat(staying, heirs.stream()).toList(),
+                keepsRest ? former : heirs.getFirst().queue());
+    }
+
+    /** The type counts more than the routing key. Bare messages have only the key. */
+    String queueFor(@Nullable String type, String exchange, String routingKey) {
+        var best = fallback;
+        int highest = 0;
+        for (var route : routes) {
+            int fit = (route.type().equals(type) ? 2 : 0) + (route.takes(exchange, routingKey) ? 1 : 0);
+            if (fit > highest) best = route.queue();
+            highest = Math.max(fit, highest);
+        }
+        return best;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.tidings.internal.inbox;
+
+import dev.tidings.spi.store.DeduplicationResult;
+import dev.tidings.spi.store.Inbox;
+import dev.tidings.spi.store.Inbox.Sought;
+import dev.tidings.spi.store.InboxKey;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An inbox in which a queue shares its entries with the queues whose work it continues (ADR 41). The consumer of a key
+ * lists them, with spaces between them and the queue itself first. It takes no further statement. Thread-safe.
+ */
+public final class LinkedInbox implements Inbox {
+    private final Inbox inbox;
+
+    /** By queue and type; only for queues with a link. */
+    private volatile Map<String, Map<String, String>> consumers = Map.of();
+
+    public LinkedInbox(Inbox inbox) {
+        this.inbox = inbox;
+    }
+
+    /** @param families by queue and type, the queues that share their entries. An empty type stands for all others */
+    public void link(Map<String, Map<String, Set<String>>> families) {
+        var linked = new HashMap<String, Map<String, String>>();
+        families.forEach((queue, byType) -> {
+            if (byType.values().stream().allMatch(family -> family.size() == 1)) return;
+            var lists = new HashMap<String, String>();
+            byType.forEach((type, family) -> lists.put(
+                    type,
+                    Stream.concat(Stream.of(queue), family.stream()).distinct().collect(Collectors.joining(" "))));
+            linked.put(queue, lists);
+        });
+        consumers = linked;
+    }
+
+    /** Returns the consumer for the key of a message. */
+    public String consumerOf(String queue, @Nullable String type) {
+        var byType = consumers.get(queue);
+        return byType == null ? queue : byType.getOrDefault(type, byType.getOrDefault("", queue));
+    }
+
+    /** Only an effect counts for all queues. The stored messages of each are its own. */
+    @Override
+    public List<DeduplicationResult> look(List<Sought> messages) throws SQLException {
+        if (messages.stream().noneMatch(each -> isLinked(each.key()))) return inbox.look(messages);
+        var all = messages.stream()
+                .flatMap(each -> keysOf(each.key()).map(key -> new Sought(key, each.subject())))
+                .toList();
+        var answers = inbox.look(all);
+        var results = new ArrayList<DeduplicationResult>();
+        int first = 0;
+        for (var each : messages) {
+            var own = answers.subList(first, first + (int) keysOf(each.key()).count());
+            results.add(own.contains(DeduplicationResult.SEEN) ? DeduplicationResult.SEEN : own.getFirst());
+            first += own.size();
+        }
+        return results;
+    }
+
+    @Override
+    public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
+        if (keys.stream().noneMatch(LinkedInbox::isLinked)) return inbox.add(transaction, keys);
+        return inbox.add(transaction, keys.stream().flatMap(LinkedInbox::keysOf).toList());
+    }
+
+    @Override
+    public void keep(Map<String, Instant> progress, Duration retention) throws SQLException {
+        inbox.keep(progress, retention);
+    }
+
+    private static boolean isLinked(InboxKey key) {
+        return key.consumer().indexOf(' ') >= 0;
+    }
+
+    private static Stream<InboxKey> keysOf(InboxKey key) {
+        return Stream.of(key.consumer().split(" ", -1))
+                .map(queue -> new InboxKey(queue, key.source(), key.id(), key.time()));
+    }
+}

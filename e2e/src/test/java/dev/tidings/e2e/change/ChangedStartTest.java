@@ -1,0 +1,124 @@
+package dev.tidings.e2e.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.Subscription;
+import dev.tidings.e2e.change.Bank.Paid;
+import dev.tidings.e2e.change.Bank.Refunded;
+import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.testkit.memory.InMemoryBroker;
+import dev.tidings.testkit.rabbit.FreePort;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The changes that a start refuses or reports. The store decides, so one transport stands for all. */
+@Tag("faults")
+class ChangedStartTest {
+    @RegisterExtension
+    final Bank bank = new Bank(Transport.POSTGRES);
+
+    private final Subscription old = bank.on("a", Paid.class, Refunded.class);
+
+    @Test
+    void a_name_that_was_edited_without_formerly_is_refused_while_the_old_queue_is_at_work() {
+        var edited = bank.booking(Subscription.of("edited.queue"), Paid.class, Refunded.class);
+        var first = bank.start(old);
+        bank.execute("update {schema}.service_binding set origins = '{dev/tidings/e2e/change/ChangedStartTest.class}'");
+        var line = ".formerly(\"" + bank.queue("a") + "\")";
+
+        assertThatThrownBy(() -> bank.start(edited)).hasMessageContaining(line);
+        first.close();
+        bank.publish(20);
+        assertThatThrownBy(() -> bank.start(edited)).hasMessageContaining(line);
+        assertThat(bank.count("service_queue")).isOne();
+
+        bank.start(edited.formerly(bank.queue("a")));
+        bank.awaitEachOnce();
+    }
+
+    @Test
+    void a_program_with_a_queue_for_each_instance_starts_and_can_say_that_it_is_meant() {
+        bank.start(old);
+        bank.start(bank.on("b", Paid.class));
+        bank.start(bank.on("c", Paid.class).formerly());
+        bank.publish(1);
+
+        await().until(() -> bank.bookings().size() == 3);
+        assertThat(bank.count("service_binding where renamed_from is not null")).isOne();
+    }
+
+    @Test
+    void a_second_transport_is_refused_while_the_first_instance_runs() {
+        var first = bank.start(old);
+
+        assertThatThrownBy(() ->
+                        bank.start(bank.builder().broker(KafkaBroker.of("127.0.0.1:" + FreePort.take(), "bank"))))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("with postgresql", "would use kafka");
+
+        first.close();
+        bank.start(bank.builder().broker(InMemoryBroker.create().connect()));
+    }
+
+    @Test
+    void a_withdrawn_canary_has_changed_nothing() {
+        bank.start(old);
+        bank.start(bank.on("b", Paid.class, Refunded.class).formerly(bank.queue("a")))
+                .close();
+        bank.publish(20);
+
+        bank.awaitEachOnce();
+        assertThat(bank.count("service_binding where queue like '%.b'") + bank.count("service_link"))
+                .isZero();
+    }
+
+    @Test
+    void one_type_has_one_heir() {
+        bank.start(old).close();
+        var heir = bank.on("b", Paid.class).formerly(bank.queue("a"));
+
+        assertThatThrownBy(() -> bank.start(heir, old)).hasMessageContaining("only one can continue");
+        assertThatThrownBy(() -> bank.start(heir, bank.on("c", Paid.class).formerly(bank.queue("a"))))
+                .hasMessageContaining("only one can continue");
+
+        bank.start(heir, bank.on("c", Paid.class).formerly());
+        bank.publish(1);
+        await().until(() -> bank.bookings().size() == 2);
+    }
+
+    @Test
+    void two_queues_that_have_each_handled_a_type_do_not_merge() {
+        bank.start(old, bank.on("c", Paid.class)).close();
+
+        assertThatThrownBy(() -> bank.start(old.formerly(bank.queue("c"))))
+                .hasMessageContaining("cannot continue both");
+        assertThatThrownBy(() -> bank.start(bank.on("b", Paid.class).formerly(bank.queue("a"), bank.queue("c"))))
+                .hasMessageContaining("cannot continue both");
+    }
+
+    @Test
+    void a_paused_queue_moves_only_when_it_is_resumed() {
+        bank.start(old).close();
+        bank.store.pauses().pause(bank.queue("a"), "an audit");
+        bank.publish(20);
+
+        var next = bank.start(bank.on("b", Paid.class, Refunded.class).formerly(bank.queue("a")));
+        assertThat(Bank.awaitTrouble(next, "queue-moving")).contains("subscriptions resume");
+        assertThat(bank.bookings()).isEmpty();
+
+        bank.store.pauses().resume(bank.queue("a"));
+        bank.awaitEachOnce();
+    }
+
+    @Test
+    void a_removed_handler_is_reported() {
+        bank.start(old).close();
+
+        assertThat(Bank.awaitTrouble(bank.start(bank.on("a", Paid.class)), "binding-left"))
+                .contains("bank.refunded", "queues unbind " + bank.queue("a"));
+    }
+}

@@ -1,0 +1,7 @@
+package dev.tidings.e2e.change;
+
+class MoveOnKafkaTest extends MoveCases {
+    MoveOnKafkaTest() {
+        super(Transport.KAFKA);
+    }
+}

@@ -1,0 +1,7 @@
+package dev.tidings.e2e.change;
+
+class MoveOnPostgresTest extends MoveCases {
+    MoveOnPostgresTest() {
+        super(Transport.POSTGRES);
+    }
+}
