@@ -7,6 +7,7 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
+import dev.tidings.internal.saga.VersionedWaits;
 import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.saga.Sagas;
 import dev.tidings.spi.Environment;
@@ -115,7 +116,7 @@ public final class PostgresStore implements Store {
         this.backlogs = new PostgresBacklogs(database, schema);
         this.attention = new PostgresAttention(database, schema);
         this.retention = new PostgresRetention(database, schema);
-        this.sagaWaits = bounded.repeatable(SagaWaits.class, new PostgresSagaWaits(database, schema));
+        this.sagaWaits = bounded.repeatable(VersionedWaits.class, new PostgresSagaWaits(database, schema));
         this.recurrences = bounded.repeatable(Recurrences.class, new PostgresRecurrences(database, schema));
     }
 

@@ -3,6 +3,7 @@ package dev.tidings.postgres;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.saga.VersionedWaits;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.SagaWaits.Declared;
@@ -63,6 +64,14 @@ final class WaitStatements {
                 withWait((connection, saga, match) ->
                         waits.waiters(connection, match("all"), new UUID(Long.MIN_VALUE, 0), 10)));
         all.put("find the newest version", () -> waits.newestVersion("order"));
+        var versioned = (VersionedWaits) waits;
+        all.put("find other versions", () -> versioned.versionsBesides("order", List.of(0)));
+        all.put("restore an event", withWait((connection, saga, match) -> {
+            waits.keep(connection, match(""), event("aside"), Duration.ofDays(1));
+            var taken = requireNonNull(versioned.take(connection, match("")));
+            versioned.keepAt(connection, match, event("aside"), Duration.ofDays(1), taken.position());
+            versioned.nextOf(connection, saga, REVIEW, 0);
+        }));
         all.put("forget expired events", () -> {
             withWait((connection, saga, match) -> {
                         waits.keep(connection, match, event("needed"), Duration.ZERO);

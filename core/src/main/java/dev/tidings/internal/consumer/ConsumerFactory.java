@@ -81,7 +81,7 @@ final class ConsumerFactory {
         var handlers = Handlers.of(queue, types, subscription.handlings(), parts.answers(), parts.format())
                 .and(subscription.patternHandlings(), parts.format());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
-        var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing(), subscription::whyStandBack);
+        var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing(), subscription.jointHandler());
         var counts = parts.counts().of(queue);
         var report = new AttemptReport(queue, parts.listeners(), counts, environment);
         var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);

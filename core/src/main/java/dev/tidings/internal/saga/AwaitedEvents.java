@@ -10,6 +10,7 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.consumer.Subtypes;
 import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.saga.WaitSignal.Spread;
 import dev.tidings.internal.saga.WaitSignal.TimeIsUp;
 import dev.tidings.spi.IncomingMessage;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the events that the versions of one saga wait for, and tells the waiting sagas. Each saga then applies the event
@@ -35,10 +37,11 @@ final class AwaitedEvents {
     private static final int PAGE = 100;
 
     /** The store locks keys, so all transactions take them in one order. */
-    private static final Comparator<Match> LOCK_ORDER =
-            Comparator.comparing(Match::key).thenComparing(Match::step);
+    static final Comparator<Match> LOCK_ORDER = Comparator.comparing(Match::key).thenComparing(Match::step);
 
     private final String name;
+    private final OtherVersions others;
+    private final @Nullable EventShelf shelf;
     private final EventTurns turns;
     private final List<VersionWaits> versions;
     private final MessageTypes events;
@@ -48,7 +51,12 @@ final class AwaitedEvents {
     /** @param processes the newest last */
     AwaitedEvents(List<SagaProcess<?>> processes, VersionWaits.Parts parts) {
         this.name = processes.getLast().saga().name();
-        this.turns = new EventTurns(processes, parts.store());
+        var known = processes.stream().map(each -> each.saga().version()).toList();
+        this.others = new OtherVersions(name, known, parts.store());
+        this.shelf = parts.store() instanceof VersionedWaits versioned
+                ? new EventShelf(name, versioned, this::tellWaiters)
+                : null;
+        this.turns = new EventTurns(processes, others, this::setAside);
         this.versions = processes.stream().map(SagaProcess::waits).toList();
         this.events = Subtypes.withoutInherited(
                 parts.types(),
@@ -73,25 +81,50 @@ final class AwaitedEvents {
                 : subscription;
     }
 
+    /** Restores one event that was set aside for a version of this instance. Returns false if none is behind. */
+    boolean catchUp(UnitOfWork unitOfWork) throws Exception {
+        for (var version : versions) {
+            if (!version.isBehind()) continue;
+            version.setBehind(unitOfWork.call(null, tx -> shelf != null && shelf.restoreNext(version, tx)));
+            return true;
+        }
+        return false;
+    }
+
+    static SagaWaits.Event event(Message<?> message, IncomingMessage incoming) {
+        return new SagaWaits.Event(message.source(), message.id(), message.type(), incoming);
+    }
+
+    private void setAside(Message<?> message, IncomingMessage incoming, Transaction tx) throws SQLException {
+        if (shelf != null) shelf.setAside(others.awaiting(message.type()), event(message, incoming), tx);
+    }
+
     private void keep(Message<?> message, IncomingMessage incoming, Transaction tx) throws SQLException {
-        var event = new SagaWaits.Event(message.source(), message.id(), message.type(), incoming);
+        setAside(message, incoming, tx);
         var times = new TreeMap<Match, Duration>(LOCK_ORDER);
         for (var version : versions)
             version.matchesOf(message, incoming)
                     .forEach((match, time) -> times.merge(match, time, BinaryOperator.maxBy(Duration::compareTo)));
         for (var each : times.entrySet()) {
-            var match = each.getKey();
-            store.keep(tx.connection(), match, event, each.getValue());
-            var waiters = store.waiters(tx.connection(), match, null, PAGE);
-            // A saga takes a key under its own lock. So this transaction, which has the key, must lock no saga.
-            if (waiters.size() < PAGE && waiters.stream().allMatch(Waiter::isOpen))
-                for (var waiter : waiters) tell(waiter, match.step(), message, tx);
-            else tx.publish(new Spread(match.step(), match.key(), null), toOwnQueue());
+            store.keep(tx.connection(), each.getKey(), event(message, incoming), each.getValue());
+            tellWaiters(each.getKey(), message, tx);
         }
+    }
+
+    private void tellWaiters(Match match, Message<?> message, Transaction tx) throws SQLException {
+        var waiters = store.waiters(tx.connection(), match, null, PAGE);
+        // A saga takes a key under its own lock. So this transaction, which has the key, must lock no saga.
+        if (waiters.size() < PAGE && waiters.stream().allMatch(Waiter::isOpen))
+            for (var waiter : waiters) tell(waiter, match.step(), message, tx);
+        else tx.publish(new Spread(match.step(), match.key(), null), toOwnQueue());
     }
 
     /** Notes a late event here, because the version of an ended saga may have no consumer any more. */
     private void spread(Spread spread, Message<?> message, Transaction tx) throws SQLException {
+        if (shelf != null && spread.key().isEmpty()) {
+            shelf.retry(spread.step(), versions, tx);
+            return;
+        }
         var match = new Match(name, spread.step(), spread.key());
         var waiters = store.waiters(tx.connection(), match, spread.after(), PAGE);
         for (var waiter : waiters) {

@@ -2,9 +2,8 @@ package dev.tidings.internal.saga;
 
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.internal.consumer.pipeline.Bookkeeper;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
-import dev.tidings.spi.DatabaseOutage;
-import dev.tidings.spi.store.SagaWaits;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** Decides which instance consumes the awaited events of a saga, and which of them must wait for others. Thread-safe. */
 final class EventTurns implements JointHandler {
 
-    private final SagaDefinition<?> newest;
     private final List<WaitDefinition.Choice<?, ?>> choices = new ArrayList<>();
-    private final SagaWaits store;
+    private final OtherVersions others;
+    private final Bookkeeper aside;
 
-    /** @param processes the newest last */
-    EventTurns(List<SagaProcess<?>> processes, SagaWaits store) {
-        this.newest = processes.getLast().saga();
-        this.store = store;
+    /** @param aside keeps an event for the other versions */
+    EventTurns(List<SagaProcess<?>> processes, OtherVersions others, Bookkeeper aside) {
+        this.others = others;
+        this.aside = aside;
         for (var process : processes)
             for (var step : process.saga().waitSteps())
                 choices.addAll(step.options().choices());
@@ -37,10 +36,11 @@ final class EventTurns implements JointHandler {
         return Map.of();
     }
 
-    /** An event follows those with the same key, and a timeout follows all events. */
+    /** An event follows those with the same key, and a timeout follows all events. The keys of other versions are unknown. */
     @Override
     public @Nullable Predicate<Message<?>> mustFollow(Message<?> message) {
-        if (message.data() instanceof WaitSignal.TimeIsUp) return earlier -> !(earlier.data() instanceof WaitSignal);
+        if (message.data() instanceof WaitSignal.TimeIsUp || others.areInUse())
+            return earlier -> !(earlier.data() instanceof WaitSignal);
         var keys = keysOf(message);
         return keys.isEmpty() ? null : earlier -> !Collections.disjoint(keys, keysOf(earlier));
     }
@@ -61,9 +61,11 @@ final class EventTurns implements JointHandler {
     /** A later version may wait for types and keys that this instance does not know. */
     @Override
     public @Nullable String whyStandBack() {
-        int version = DatabaseOutage.ask(() -> store.newestVersion(newest.name()));
-        return version <= newest.version()
-                ? null
-                : "the instances with version " + version + " of saga " + newest.name() + " take its events";
+        return others.whyStandBack();
+    }
+
+    @Override
+    public @Nullable Bookkeeper keeperOfUnknown(String type) {
+        return others.awaiting(type).isEmpty() ? null : aside;
     }
 }

@@ -80,9 +80,16 @@ public final class SagaEngine {
         for (var saga : definitions) add(SagaDefinition.of(saga), working, parts.environment());
         var waiting = sagas.values().stream()
                 .flatMap(versions -> versions.all().stream())
-                .flatMap(process -> process.waits().declared().stream())
+                .map(SagaProcess::waits)
+                .filter(version -> !version.declared().isEmpty())
                 .toList();
-        var upkeep = waiting.isEmpty() ? null : new WaitUpkeep(waits.store(), waiting, parts.environment());
+        var events = sagas.values().stream()
+                .flatMap(versions -> versions.awaited(waits).stream())
+                .toList();
+        var upkeep = waiting.isEmpty()
+                ? null
+                : new WaitUpkeep(
+                        waits.store(), waiting, events, parts.unitOfWork().bookkeeping(), parts.environment());
         this.timers = new SagaTimers(sagas, clock, contexts, upkeep, parts);
     }
 
@@ -129,8 +136,8 @@ public final class SagaEngine {
     /**
      * Starts the timers, even if the database is down.
      *
-     * @throws ConfigurationException if instances run whose version is missing here, or whose stored state does not fit
-     *     it
+     * @throws ConfigurationException if instances run whose earlier version or former name is missing here, or whose
+     *     stored state does not fit
      */
     public void start() {
         if (sagas.isEmpty()) return;
@@ -141,12 +148,21 @@ public final class SagaEngine {
     private void requireVersions() {
         try {
             clock.isNow(store.due(List.of(), 1).now());
-            for (var unended : store.unended()) {
+            var all = store.unended();
+            for (var unended : all) {
                 var versions = sagas.get(unended.name());
-                if (versions == null) continue;
-                var process = versions.of(unended.version());
+                var process = versions == null ? null : versions.of(unended.version());
                 if (process != null) {
                     requireReadable(process, unended);
+                    continue;
+                }
+                if (versions == null) requireNotRenamed(unended, all);
+                if (versions == null || isRollback(versions, unended)) {
+                    log.warn(
+                            "saga version missing here, saga={} version={} open={}; they wait unless another instance has it",
+                            unended.name(),
+                            unended.version(),
+                            unended.count());
                     continue;
                 }
                 throw new ConfigurationException("Saga " + unended.name() + " version " + unended.version() + " has "
@@ -157,6 +173,37 @@ public final class SagaEngine {
         } catch (SQLException e) {
             log.warn("cannot check the versions of running sagas: {}", e.toString());
         }
+    }
+
+    /** The code of a rollback cannot have the later version, and its own sagas must go on. */
+    private boolean isRollback(SagaVersions versions, SagaStore.Unended unended) {
+        return unended.version() > versions.newest().saga().version() && waits.kept() instanceof VersionedWaits;
+    }
+
+    /** The evidence is a saga without open instances that has the same start event, and fits the steps and the state. */
+    private void requireNotRenamed(SagaStore.Unended unknown, List<SagaStore.Unended> all) throws SQLException {
+        for (var each : sagas.entrySet()) {
+            if (all.stream().anyMatch(unended -> unended.name().equals(each.getKey()))) continue;
+            for (var kept : store.samples(new SagaStore.Definition(unknown.name(), unknown.version()), 1))
+                if (couldHaveBegun(each.getValue().newest(), kept))
+                    throw new ConfigurationException(
+                            "Saga " + each.getKey() + " has the start event and the steps of saga "
+                                    + unknown.name() + ", which has " + unknown.count()
+                                    + " instances that have not ended. They would"
+                                    + " never end under a new name. Keep the name " + unknown.name() + ".");
+        }
+    }
+
+    private boolean couldHaveBegun(SagaProcess<?> process, KeptSaga kept) {
+        try {
+            process.requireSteps(kept);
+            process.requireReadable(kept);
+        } catch (OtherVersionException e) {
+            return false;
+        }
+        var starts = waits.types().resolve(List.of(process.saga().start().event()));
+        return waits.sagas().log(kept.id()).stream()
+                .anyMatch(entry -> entry.from() == null && starts.named(entry.cause()) != null);
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.tidings.spi.store.KeptProgress;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class SagaReplies implements MessageHandler<Object>, KeptContext {
 
     private static final Logger log = LoggerFactory.getLogger(Saga.class);
+
+    private static final Duration WHILE_BEHIND = Duration.ofSeconds(2);
 
     private final SagaProcess<?> process;
     private final SagaStore store;
@@ -61,9 +64,16 @@ final class SagaReplies implements MessageHandler<Object>, KeptContext {
         var saga = locked.saga();
         process.requireSteps(saga); // first, or the reply to a missing step would look invalid
         var timeout = SagaTimeout.in(message);
-        if (timeout != null) timedOut(saga, address, message.withData(timeout), tx, logging);
-        else if (message.data() instanceof WaitSignal.Look) look(saga, address.step(), tx, logging);
-        else advance(saga, new Cause(reply(address, message), message.type(), message), tx, logging);
+        try {
+            if (timeout != null) timedOut(saga, address, message.withData(timeout), tx, logging);
+            else if (message.data() instanceof WaitSignal.Look) look(saga, address.step(), tx, logging);
+            else advance(saga, new Cause(reply(address, message), message.type(), message), tx, logging);
+        } catch (VersionWaits.BehindException e) {
+            tx.schedule(
+                    WHILE_BEHIND,
+                    timeout != null ? timeout : new WaitSignal.Look(),
+                    address.onto(PublishOptions.none()));
+        }
     }
 
     private void look(KeptSaga saga, String step, Transaction tx, Executor logging) throws Exception {
@@ -106,7 +116,8 @@ final class SagaReplies implements MessageHandler<Object>, KeptContext {
                 .toList();
     }
 
-    private @Nullable Cause keptEvent(KeptSaga saga, List<String> steps, Transaction tx) throws SQLException {
+    private @Nullable Cause keptEvent(KeptSaga saga, List<String> steps, Transaction tx)
+            throws SQLException, VersionWaits.BehindException {
         for (var step : steps) {
             var found = process.waits()
                     .find(saga.id(), requireNonNull(process.saga().waitStep(step)), tx);

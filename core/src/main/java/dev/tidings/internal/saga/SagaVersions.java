@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -84,12 +85,20 @@ final class SagaVersions {
      */
     List<Subscription> subscriptions(boolean mayShare, VersionWaits.Parts waits) {
         var all = new ArrayList<Subscription>();
-        all.add(fittedTo(waits.types(), starts(versions.lastEntry().getValue(), mayShare)));
-        boolean awaits =
-                all().stream().anyMatch(process -> !process.saga().awaited().isEmpty());
-        if (awaits) all.add(new AwaitedEvents(List.copyOf(all()), waits).subscription());
+        all.add(fittedTo(waits.types(), starts(newest(), mayShare)));
+        awaited(waits).ifPresent(events -> all.add(events.subscription()));
         for (var process : versions.values()) all.add(replies(process, mayShare));
         return all;
+    }
+
+    Optional<AwaitedEvents> awaited(VersionWaits.Parts waits) {
+        boolean awaits =
+                all().stream().anyMatch(process -> !process.saga().awaited().isEmpty());
+        return awaits ? Optional.of(new AwaitedEvents(List.copyOf(all()), waits)) : Optional.empty();
+    }
+
+    SagaProcess<?> newest() {
+        return versions.lastEntry().getValue();
     }
 
     /** The publisher of an event class may still use Spring AMQP. The saga's key detects its duplicates. */

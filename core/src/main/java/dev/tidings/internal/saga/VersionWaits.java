@@ -15,8 +15,10 @@ import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.SagaWaits.Declared;
+import dev.tidings.spi.store.SagaWaits.Kept;
 import dev.tidings.spi.store.SagaWaits.Match;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,6 +44,7 @@ final class VersionWaits {
     private final WaitTimes times;
     private final MessageTypes events;
     private final Map<String, Declared> declared = new LinkedHashMap<>();
+    private volatile boolean isBehind;
 
     /** @param kept null if the store supports no waits */
     record Parts(
@@ -52,6 +55,15 @@ final class VersionWaits {
                 throw new ConfigurationException(
                         "A saga has a step that waits, and the store cannot keep waits. Implement sagaWaits() in it.");
             return kept;
+        }
+    }
+
+    /** Events are set aside for this version. One of them may come first, so no wait may end yet. */
+    static final class BehindException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        BehindException() {
+            super(null, null, false, false);
         }
     }
 
@@ -83,6 +95,19 @@ final class VersionWaits {
                 saga.version(),
                 step.name(),
                 types.stream().map(MessageType::name).sorted().toList());
+    }
+
+    SagaStore.Definition definition() {
+        return new SagaStore.Definition(saga.name(), saga.version());
+    }
+
+    /** Returns a hint for {@link WaitUpkeep}. The store decides whether a wait may end. */
+    boolean isBehind() {
+        return isBehind;
+    }
+
+    void setBehind(boolean isBehind) {
+        this.isBehind = isBehind;
     }
 
     Collection<Declared> declared() {
@@ -180,15 +205,28 @@ final class VersionWaits {
 
     /** Returns the first event for an open wait, or null. It checks each key, because another version may have made it. */
     @Nullable
-    Found find(UUID id, WaitStep<?> step, Transaction tx) throws SQLException {
+    Found find(UUID id, WaitStep<?> step, Transaction tx) throws SQLException, BehindException {
         for (long after = 0; ; ) {
-            var kept = parts.store().next(tx.connection(), id, step.name(), after);
+            var kept = next(id, step.name(), after, tx);
             if (kept == null) return null;
-            var event = parts.format().in(tx::connection).decode(kept.message(), events);
+            var event = decode(kept, tx);
             int choice = keysOf(step, event, kept.message()).indexOf(kept.key());
             if (choice >= 0)
                 return new Found(new SagaEvent.Arrived(step.name(), choice, event.data(), kept.position()), event);
             after = kept.position();
         }
+    }
+
+    private @Nullable Kept next(UUID id, String step, long after, Transaction tx) throws SQLException, BehindException {
+        if (!(parts.store() instanceof VersionedWaits store))
+            return parts.store().next(tx.connection(), id, step, after);
+        var next = store.nextOf(tx.connection(), id, requireNonNull(declared.get(step)), after);
+        if (!next.isBehind()) return next.event();
+        isBehind = true;
+        throw new BehindException();
+    }
+
+    Message<?> decode(Kept kept, Transaction tx) {
+        return parts.format().in(tx::connection).decode(kept.message(), events);
     }
 }

@@ -14,7 +14,7 @@ sealed interface WaitSignal extends WithoutContext {
     @ReplyType("tidings.saga-event")
     record Look() implements WaitSignal {}
 
-    /** To the queue for events: the next page of waits must learn of an event. */
+    /** To the queue for events: the next page of waits must learn of an event. For an empty key, see {@link EventShelf}. */
     @ReplyType("tidings.saga-event-spread")
     record Spread(String step, String key, @Nullable UUID after) implements WaitSignal {}
 

@@ -91,8 +91,9 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
                         about(),
                         "its group has no members; unread records: " + count() + bindings(),
                         "Start the service that subscribes. It does not consume during a pause, or while its circuit breaker is"
-                                + " open or its database is down. If no service needs the queue any more, run: " + VERB
-                                + "remove-queue " + watched.name())
+                                + " open or its database is down. "
+                                + watched.unlessOfSaga("If no service needs the queue any more, run: " + VERB
+                                        + "remove-queue " + watched.name()))
                 .saying("Its consumer group has no members, and " + Sentences.count(unread, "unread record") + ".");
         return unread == 0 ? finding.asWarning() : finding;
     }

@@ -15,7 +15,7 @@ final class PostgresFindings {
 
     static List<Finding> ofQueue(String schema, QueueSchema.Queue queue, WatchedQueue watched) {
         var depth = queue.depth();
-        if (depth.consumers() == 0 && !watched.isPaused()) return List.of(unconsumed(schema, queue));
+        if (depth.consumers() == 0 && !watched.isPaused()) return List.of(unconsumed(schema, queue, watched));
         var note = Finding.note(
                 TroubleKind.QUEUE_UNCONSUMED.code(),
                 "queue " + queue.name(),
@@ -26,7 +26,7 @@ final class PostgresFindings {
         return List.of(note, InstanceFindings.of(TroubleKind.QUEUE_LATE.late(queue.name(), 1, age), ""));
     }
 
-    private static Finding unconsumed(String schema, QueueSchema.Queue queue) {
+    private static Finding unconsumed(String schema, QueueSchema.Queue queue, WatchedQueue watched) {
         boolean isEmpty = queue.depth().ready() == 0;
         var finding = Finding.of(
                         TroubleKind.QUEUE_UNCONSUMED,
@@ -35,8 +35,10 @@ final class PostgresFindings {
                         "no consumer; " + (isEmpty ? "the queue is empty" : "waiting messages: " + count(queue.depth()))
                                 + (queue.bindings().isEmpty() ? "" : "; bound to " + queue.bindings()),
                         "Start the service that subscribes. It does not consume during a pause, or while its circuit breaker is"
-                                + " open or its database is down. If no service needs the queue any more, delete it with its messages: "
-                                + drop(schema, queue.name()))
+                                + " open or its database is down. "
+                                + watched.unlessOfSaga(
+                                        "If no service needs the queue any more, delete it with its messages: "
+                                                + drop(schema, queue.name())))
                 .saying(QueueConsumers.withoutConsumer(queue.depth().ready()));
         return isEmpty ? finding.asWarning() : finding;
     }

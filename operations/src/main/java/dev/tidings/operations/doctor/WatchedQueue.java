@@ -31,6 +31,14 @@ public record WatchedQueue(String name, boolean isGiven, String service, boolean
                         "queue-missing", about, "does not exist, but the inbox knows it", start + howToRetire());
     }
 
+    /** Returns advice that removes the queue, unless it is a saga's. The broker cannot tell whether sagas are open. */
+    String unlessOfSaga(String removal) {
+        return name.startsWith("saga.")
+                ? "Keep this queue while sagas need it: " + Tool.COMMAND + " saga list shows them. If all have ended,"
+                        + " see \"Remove a saga\" in docs/operations/cleanup.md."
+                : removal;
+    }
+
     String howToRetire() {
         return "If no service uses the queue any more, delete its row from the table inbox_consumer,"
                 + " because the inbox keeps entries for it. Then run: " + Tool.COMMAND + " contracts retire " + name;

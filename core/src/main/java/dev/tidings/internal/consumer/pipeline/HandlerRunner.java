@@ -17,6 +17,7 @@ import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.publish.OwnedTransaction;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the handler of a message in a transaction, unless the message took effect before. Thread-safe. */
@@ -39,7 +39,7 @@ public final class HandlerRunner {
     private final IdempotentReceiver receiver;
     private final Handlers handlers;
     private final HandlerCalls calls;
-    private final Supplier<@Nullable String> whyStandBack;
+    private final @Nullable JointHandler joint;
 
     public HandlerRunner(
             String queue,
@@ -47,13 +47,13 @@ public final class HandlerRunner {
             Handlers handlers,
             HandlerCalls calls,
             MessageTracing tracing,
-            Supplier<@Nullable String> whyStandBack) {
+            @Nullable JointHandler joint) {
         this.queue = queue;
         this.tracing = tracing;
         this.receiver = receiver;
         this.handlers = handlers;
         this.calls = calls;
-        this.whyStandBack = whyStandBack;
+        this.joint = joint;
     }
 
     /** @throws Exception if the message cannot be read, its handler fails, or broker or database do not answer */
@@ -65,17 +65,16 @@ public final class HandlerRunner {
     }
 
     private AttemptOutcome run(Attempt attempt, Message<?> message, Content content) throws Exception {
-        var unreadable = content.failure();
         return switch (admit(attempt, message)) {
             case Admission.Handle() -> {
-                if (unreadable != null) throw thrown(unreadable);
+                var bound = handlerOf(message, content.failure());
                 var caller = Thread.currentThread();
                 yield calls.run(
                         message,
-                        handlers.of(message).settings(),
+                        bound.settings(),
                         call -> Thread.currentThread().equals(caller)
-                                ? trace(attempt, message, content, call)
-                                : LogContext.around(message, () -> trace(attempt, message, content, call)));
+                                ? trace(attempt, message, content, bound, call)
+                                : LogContext.around(message, () -> trace(attempt, message, content, bound, call)));
             }
             case Admission.Duplicate() -> DUPLICATE;
             case Admission.Skip() -> SKIPPED;
@@ -85,9 +84,18 @@ public final class HandlerRunner {
         };
     }
 
+    private Handling.Bound handlerOf(Message<?> message, @Nullable Throwable unreadable) throws Exception {
+        if (unreadable == null) return handlers.of(message);
+        var keeper = joint != null && unreadable instanceof UnknownTypeException
+                ? joint.keeperOfUnknown(message.type())
+                : null;
+        if (keeper == null) throw thrown(unreadable);
+        return Handling.boundTo(keeper);
+    }
+
     private Admission admit(Attempt attempt, Message<?> message) throws Exception {
         try {
-            var why = attempt.message().claim() == null ? whyStandBack.get() : null;
+            var why = joint != null && attempt.message().claim() == null ? joint.whyStandBack() : null;
             if (why != null) throw new UnavailableException(why); // the delivery waits for the pause
             return receiver.admit(attempt.message(), message);
         } catch (Exception e) {
@@ -95,18 +103,20 @@ public final class HandlerRunner {
         }
     }
 
-    private AttemptOutcome trace(Attempt attempt, Message<?> message, Content content, HandlerCall call)
+    private AttemptOutcome trace(
+            Attempt attempt, Message<?> message, Content content, Handling.Bound bound, HandlerCall call)
             throws Exception {
-        if (tracing.equals(MessageTracing.NONE)) return handle(attempt, message, content, call);
+        if (tracing.equals(MessageTracing.NONE)) return handle(attempt, message, content, bound, call);
         boolean stored = attempt.message().claim() != null;
         var handled = new HandledMessages(queue, List.of(message), attempt.number(), stored);
-        return tracing.handle(handled, () -> LogContext.inSpan(tracing, () -> handle(attempt, message, content, call)));
+        return tracing.handle(
+                handled, () -> LogContext.inSpan(tracing, () -> handle(attempt, message, content, bound, call)));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
-    private <T> AttemptOutcome handle(Attempt attempt, Message<T> message, Content content, HandlerCall call)
+    private <T> AttemptOutcome handle(
+            Attempt attempt, Message<T> message, Content content, Handling.Bound bound, HandlerCall call)
             throws Exception {
-        var bound = handlers.of(message);
         var intent = (MessageHandler<T>) bound.intent();
         var incoming = bound.isBookkeeping()
                 ? attempt.message().withAttributes()

@@ -113,10 +113,13 @@ public final class Handling {
     }
 
     public static Handling keptBy(Bookkeeper keeper) {
+        return new Handling((answers, format, allowed) -> boundTo(keeper), UnaryOperator.identity(), null, false);
+    }
+
+    static Bound boundTo(Bookkeeper keeper) {
         Guarded handler =
                 (permit, incoming) -> (MessageHandler<Object>) (message, tx) -> keeper.on(message, incoming, tx);
-        var bound = new Bound(null, handler, null, TransactionSettings.DEFAULT, true);
-        return new Handling((answers, format, allowed) -> bound, UnaryOperator.identity(), null, false);
+        return new Bound(null, handler, null, TransactionSettings.DEFAULT, true);
     }
 
     /** @param intent null for none */

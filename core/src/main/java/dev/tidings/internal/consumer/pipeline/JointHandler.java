@@ -48,4 +48,9 @@ public interface JointHandler {
     default @Nullable String whyStandBack() {
         return null;
     }
+
+    /** Returns the handler for a type without a class, or null. It gets the message without its data. */
+    default @Nullable Bookkeeper keeperOfUnknown(String type) {
+        return null;
+    }
 }
