@@ -8,6 +8,7 @@ import dev.tidings.cli.doctor.DoctorCommand;
 import dev.tidings.cli.event.EventsCommand;
 import dev.tidings.cli.explain.ExplainCommand;
 import dev.tidings.cli.explain.FindCommand;
+import dev.tidings.cli.queue.QueuesCommand;
 import dev.tidings.cli.saga.SagaCommand;
 import dev.tidings.cli.subscription.SubscriptionsCommand;
 import dev.tidings.cli.trend.TrendsCommand;
@@ -92,6 +93,7 @@ public final class Launcher {
                 .addSubcommand(RetriesCommand.commandLine(environment))
                 .addSubcommand(SagaCommand.commandLine(environment))
                 .addSubcommand(SubscriptionsCommand.commandLine(environment))
+                .addSubcommand(QueuesCommand.commandLine(environment))
                 .addSubcommand(EventsCommand.commandLine(environment))
                 .addSubcommand(ContractsCommand.commandLine(environment))
                 .addSubcommand(new KafkaCommand(environment))

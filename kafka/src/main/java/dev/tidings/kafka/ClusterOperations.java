@@ -1,5 +1,6 @@
 package dev.tidings.kafka;
 
+import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.spi.Topology;
 import java.util.ArrayList;
@@ -117,6 +118,12 @@ final class ClusterOperations implements KafkaOperations {
             var topics = groups.keySet().stream().map(cluster.layout()::topicOf).collect(Collectors.joining(" and "));
             return done("Removed the queue " + queue + ". You can now delete " + topics + " with Kafka's tools.");
         });
+    }
+
+    @Override
+    public QueueAdmin queueAdmin() {
+        cluster.state().started();
+        return afterRefresh(() -> new KafkaQueueAdmin(cluster, lags, new Supervisor(cluster)));
     }
 
     /** A member that still needs a binding would skip records until its instance has declared the binding again. */

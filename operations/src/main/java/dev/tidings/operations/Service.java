@@ -51,6 +51,10 @@ public final class Service {
         return name;
     }
 
+    public DataSource database() {
+        return database;
+    }
+
     public StoreInspection store() {
         return store;
     }

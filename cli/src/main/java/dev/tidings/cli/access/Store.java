@@ -3,6 +3,7 @@ package dev.tidings.cli.access;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TidingsException;
 import dev.tidings.cli.text.JsonText;
+import dev.tidings.cli.text.Printable;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.DatabaseAccess;
@@ -10,6 +11,7 @@ import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.OldTables;
 import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.queue.QueueRefusal;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
@@ -271,6 +273,9 @@ public final class Store {
                     + " TIDINGS_DATABASE_PASSWORD.");
         try (var access = DatabaseAccess.of(environment)) {
             return work.on(access.reachable(), access.address());
+        } catch (QueueRefusal e) {
+            complain(Printable.of(e.text()));
+            return Exit.NOT_SO;
         } catch (UnreachableException e) {
             return failed(e.address() + ": " + e.reason(), e.remedy());
         } catch (SQLException e) {
@@ -326,7 +331,8 @@ public final class Store {
                 " or ", schemas.stream().map(each -> "--schema " + each).toList());
     }
 
-    private int failed(String reason, String remedy) {
+    /** Prints a failure with its remedy, and returns the exit code. */
+    public int failed(String reason, String remedy) {
         complain(environment.withoutSecrets(reason));
         complain("→ " + remedy);
         return Exit.FAILED;

@@ -2,16 +2,30 @@ package dev.tidings.e2e.change;
 
 import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spi.Broker;
 import dev.tidings.testkit.rabbit.RabbitNode;
+import java.util.Map;
 import javax.sql.DataSource;
 
 enum Transport {
     POSTGRES,
     RABBITMQ,
     KAFKA;
+
+    /** Returns the variables with which an operator reaches it. */
+    Map<String, String> variables() {
+        return switch (this) {
+            case POSTGRES -> Map.of();
+            case RABBITMQ ->
+                Map.of(
+                        EnvironmentVariables.BROKER_URI,
+                        RabbitNode.shared().uri().toString());
+            case KAFKA -> Map.of(EnvironmentVariables.KAFKA_SERVERS, SharedKafka.servers());
+        };
+    }
 
     Broker connect(DataSource pool, String prefix) {
         return switch (this) {

@@ -1,6 +1,7 @@
 package dev.tidings.kafka.internal;
 
 import dev.tidings.Trouble;
+import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
@@ -88,6 +89,9 @@ public interface KafkaOperations extends AutoCloseable {
 
     /** Removes a queue with its bindings and its group, unless it has members. Its topics stay. */
     Outcome removeQueue(String queue, boolean abandonsUnread);
+
+    /** Connects, and returns a port that works until {@link #close}. */
+    QueueAdmin queueAdmin();
 
     @Override
     void close();

@@ -4,11 +4,16 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.ConfigurationException;
 import dev.tidings.rabbitmq.RabbitAddress;
+import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.rabbitmq.RabbitCredentials;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -16,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The address of the broker, with credentials. */
 public final class BrokerAccess {
+
+    private static final int START_SECONDS = 30;
 
     private final RabbitAddress address;
     private final ConnectionFactory factory;
@@ -85,6 +92,26 @@ public final class BrokerAccess {
             }
         }
         throw new UnreachableException(address(), BrokerReason.of(failure), BrokerReason.remedy(failure));
+    }
+
+    /** Returns a connected broker, which the caller closes. */
+    public Broker start() throws UnreachableException {
+        connect().abort(); // a broker would try again, instead of telling why it fails
+        var builder = RabbitBroker.builder(address).connectionName("tidings queues");
+        if (credentials != null) builder.credentials(credentials);
+        if (sslContexts != null) builder.sslContexts(sslContexts);
+        var broker = builder.build();
+        try {
+            broker.start();
+            broker.declare(Topology.empty())
+                    .toCompletableFuture()
+                    .orTimeout(START_SECONDS, TimeUnit.SECONDS)
+                    .join();
+            return broker;
+        } catch (CompletionException e) {
+            broker.close();
+            throw new UnreachableException(address(), BrokerReason.of(e), BrokerReason.remedy(e));
+        }
     }
 
     /** Returns hosts, ports and vhost, without credentials. */

@@ -16,6 +16,9 @@ public record EnvironmentVariables(Map<String, String> variables) {
     /** A separate database with the queues. Spring Boot reads the same three variables. */
     public static final String QUEUES_URL = "TIDINGS_BROKER_POSTGRES_URL";
 
+    /** Needed only if several schemas have a queue of the same name. */
+    public static final String QUEUES_SCHEMA = "TIDINGS_BROKER_POSTGRES_SCHEMA";
+
     public static final String KAFKA_SERVERS = "TIDINGS_BROKER_KAFKA_SERVERS";
     public static final String KAFKA_PREFIX = "TIDINGS_BROKER_KAFKA_PREFIX";
 
@@ -39,6 +42,10 @@ public record EnvironmentVariables(Map<String, String> variables) {
 
     public @Nullable String brokerUri() {
         return get(BROKER_URI);
+    }
+
+    public @Nullable String queuesSchema() {
+        return get(QUEUES_SCHEMA);
     }
 
     public @Nullable String kafkaServers() {

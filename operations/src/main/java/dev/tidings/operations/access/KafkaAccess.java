@@ -11,6 +11,7 @@ import dev.tidings.spi.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -77,6 +78,17 @@ public final class KafkaAccess {
     /** Returns new operations, which connect at their first call. The caller closes them. */
     public KafkaOperations open() {
         return source.operations();
+    }
+
+    /** Connects for changes of queues. */
+    public QueueSession queues() throws UnreachableException {
+        var operations = open();
+        try {
+            return new QueueSession("kafka", List.of(operations.queueAdmin()), operations::close);
+        } catch (KafkaOperations.Failure e) {
+            operations.close();
+            throw explain(e);
+        }
     }
 
     /** Connects for one call. */

@@ -7,12 +7,14 @@ import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.KafkaAccess;
+import dev.tidings.operations.access.QueueSession;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.doctor.BrokerInspection;
 import dev.tidings.operations.doctor.KafkaInspection;
 import dev.tidings.operations.doctor.PostgresInspection;
 import dev.tidings.operations.doctor.PostgresInspection.Place;
 import dev.tidings.operations.doctor.RabbitInspection;
+import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.operations.services.Answers.Answer;
 import dev.tidings.postgres.StoreInspection;
 import java.sql.SQLException;
@@ -78,6 +80,15 @@ public final class Services implements AutoCloseable {
         var chosen = databases.stream().flatMap(each -> each.chosen().stream()).toList();
         if (kafka != null) return KafkaInspection.of(kafka, chosen.isEmpty());
         return new PostgresInspection(this::places, chosen);
+    }
+
+    /** Connects to the broker of a service, as a {@link QueueAccess}. */
+    public QueueSession openQueues(Service service) throws SQLException, UnreachableException {
+        if (broker != null) return QueueAccess.rabbit(broker);
+        if (kafka != null) return kafka.queues();
+        if (queues != null) return QueueAccess.postgres(queues.source(), queues.schemas());
+        if (!findsQueues) throw QueueAccess.noBroker("the console has no access to it, so use the command line");
+        return QueueAccess.postgres(service.database(), List.of());
     }
 
     private List<Place> places() {

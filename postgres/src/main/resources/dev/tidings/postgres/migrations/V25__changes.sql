@@ -196,7 +196,9 @@ begin
 end $$;
 
 -- Returns the stored messages that came by a binding, unless another binding of the queue has a handler for them.
-create function service_strays(of_queue text, of_type text, of_exchange text, of_key text) returns setof bigint
+-- The bindings that are going with it do not count.
+create function service_strays(of_queue text, of_type text, of_exchange text, of_key text, going text[] default '{}')
+    returns setof bigint
     language sql stable set search_path from current set jit = off as $$
     select u.id from unhandled u
      where u.queue = of_queue and u.state <> 'DISCARDED'
@@ -204,6 +206,7 @@ create function service_strays(of_queue text, of_type text, of_exchange text, of
             or (u.exchange = of_exchange and u.reason = 'unknown-type' and (of_type = '' or u.routing_key = of_key)))
        and not exists (select from service_binding b
                         where b.queue = of_queue and (b.type, b.exchange, b.routing_key) <> (of_type, of_exchange, of_key)
+                          and concat_ws(' ', b.queue, b.type, b.exchange, b.routing_key) <> all(going)
                           and (b.type = u.type
                                or (b.type = '' and b.exchange = u.exchange and u.reason is distinct from 'unknown-type')))
 $$;

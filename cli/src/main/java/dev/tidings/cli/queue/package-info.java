@@ -1,0 +1,5 @@
+/** The verb {@code queues}. */
+@NullMarked
+package dev.tidings.cli.queue;
+
+import org.jspecify.annotations.NullMarked;
