@@ -397,6 +397,26 @@ class ParentClassTest {
         assertSeen(String.join(" ", marks.subList(68, 100)), "none");
     }
 
+    public static class Settled extends OrderEvent {
+        private boolean isPaid;
+
+        public boolean isPaid() {
+            return isPaid;
+        }
+    }
+
+    @Test
+    void an_inherited_subclass_that_does_not_read_back_still_reaches_other_programs() {
+        var settled = new Settled();
+        settled.isPaid = true;
+        start(Subscription.of("other").onPattern("order.events", "#", noting("raw")));
+
+        start(on(OrderEvent.class), ORDER, EventClass.of(Settled.class, "order.settled"))
+                .publish(settled);
+
+        assertSeen("raw RawData");
+    }
+
     @Test
     void another_major_version_is_no_subtype_because_publishers_send_both() {
         start(on(Placed.class), PLACED, EventClass.of(Express.class, "order.placed.v2"))

@@ -47,12 +47,18 @@ final class ClassReadBack {
     private @Nullable String compared(Object event, byte[] json, Class<?> declared) {
         try {
             var read = mapper.reader().read(json, declared);
-            var loss = read != null && handled.contains(declared) ? lost.in(read, json) : null;
+            var loss = read != null && isHandledByName(declared) ? lost.in(read, json) : null;
             if (loss == null) differs(event, read, Collections.newSetFromMap(new IdentityHashMap<>()));
             return loss;
         } catch (Exception e) {
             return null; // the class is only written, or its subscriber fails with this exception too
         }
+    }
+
+    /** A subclass may reach only its parent's handler, and be meant for other programs. They must still get it. */
+    private boolean isHandledByName(Class<?> declared) {
+        return handled.contains(declared)
+                && handled.stream().noneMatch(each -> each != declared && each.isAssignableFrom(declared));
     }
 
     /** Reports the innermost fields that differ. Returns true for a difference that the caller must report. */
