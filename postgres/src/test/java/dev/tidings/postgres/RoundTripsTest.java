@@ -16,6 +16,9 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.postgres.Orders.Charge;
 import dev.tidings.postgres.Orders.Placed;
 import dev.tidings.postgres.Orders.ReserveGoods;
+import dev.tidings.spi.store.ServiceRecords;
+import dev.tidings.spi.store.Store;
+import dev.tidings.testkit.ForwardingStore;
 import dev.tidings.testkit.internal.network.RoundTrips;
 import dev.tidings.testkit.internal.network.RoundTrips.Step;
 import java.sql.SQLException;
@@ -98,6 +101,37 @@ class RoundTripsTest {
         });
 
         assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
+    }
+
+    @Test
+    void a_former_queue_adds_none_to_a_message() throws Exception {
+        subscribed(UnaryOperator.identity(), (message, tx) -> {}).close();
+        world.execute("insert into {schema}.service_link select queue, 'former', type from {schema}.service_binding");
+        var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> work(tx));
+
+        assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
+        assertThat(world.count("select count(*) from {schema}.inbox where consumer = 'former'"))
+                .isEqualTo(number);
+    }
+
+    @Test
+    void the_comparison_with_its_record_adds_two_to_a_start() throws Exception {
+        var pool = world.pool(own -> own.addDataSourceProperty("socketFactory", RoundTrips.class.getName()));
+        var store = PostgresStore.of(pool, world.schema());
+        var withoutPast = new ForwardingStore(store) {
+            @Override
+            public ServiceRecords serviceRecords() {
+                return store.serviceRecords()::record;
+            }
+        };
+
+        assertThat(ofStartWith(store)).isEqualTo(ofStartWith(withoutPast) + 2);
+    }
+
+    private long ofStartWith(Store store) throws Exception {
+        var subscription = Subscription.of(QUEUE).on(Moved.class, (message, tx) -> {});
+        return fewestHere(() -> world.start(builder -> builder.store(store).subscribe(subscription))
+                .close());
     }
 
     @Test

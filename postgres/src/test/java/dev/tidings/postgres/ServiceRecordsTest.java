@@ -190,7 +190,7 @@ class ServiceRecordsTest {
         assertThat(world.store().announcements().retire("saga.trip.1.replies")).isFalse();
         assertThat(queues()).containsExactly("kept", "saga.trip");
         assertThat(rows("queue, type", "service_binding"))
-                .containsExactlyInAnyOrder("kept trip.wanted", "saga.trip trip.wanted");
+                .containsExactlyInAnyOrder("kept trip.wanted", "kept trip.rated", "saga.trip trip.wanted");
     }
 
     @Test

@@ -9,11 +9,16 @@ import dev.tidings.Subscription;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.rabbit.FreePort;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** The changes that a start refuses or reports. The store decides, so one transport stands for all. */
 @Tag("faults")
@@ -112,6 +117,37 @@ class ChangedStartTest {
 
         bank.store.pauses().resume(bank.queue("a"));
         bank.awaitEachOnce();
+    }
+
+    @Test
+    @Tag("release-large")
+    void a_rollback_that_starts_without_its_database_takes_the_backlog_first() {
+        bank.start(old.ordered()).close();
+        var renamed =
+                bank.start(bank.on("b", Paid.class, Refunded.class).ordered().formerly(bank.queue("a")));
+        bank.awaitMoved();
+        renamed.close();
+        bank.publish(20);
+        var isDown = new AtomicBoolean(true);
+        var database = new DelegatingDataSource(bank.pool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (isDown.get()) throw new SQLException("down", "08001");
+                return super.getConnection();
+            }
+        };
+
+        try (var back = bank.builder()
+                .source("urn:test:bank")
+                .store(PostgresStore.of(database, bank.name))
+                .subscribe(old.ordered())
+                .build()) {
+            back.start();
+            bank.publish(20);
+            isDown.set(false);
+
+            bank.awaitEachOnceInOrder(5);
+        }
     }
 
     @Test

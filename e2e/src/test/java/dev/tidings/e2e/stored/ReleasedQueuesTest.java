@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.Trouble;
 import dev.tidings.e2e.stored.Yard.Shunted;
 import dev.tidings.spi.Broker;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,7 +82,7 @@ class ReleasedQueuesTest {
         }
     }
 
-    private void handleAll(Broker broker) {
+    private void handleAll(Broker broker) throws SQLException {
         try (var tidings = new Yard(effect -> false)
                 .handlersIn(Yard.on(pool, broker))
                 .saga(Yard.saga())
@@ -90,6 +92,11 @@ class ReleasedQueuesTest {
                     assertThat(sql.texts(ReleasedDataTest.EFFECTS)).containsAll(EACH_ONCE));
             await().until(() -> sql.count("tidings.saga where status = 'COMPLETED'") == 3);
             await().until(() -> sql.count("tidings.unhandled") == 0);
+            assertThat(sql.count("tidings.service_bindings() where not is_used or renamed_from is not null"))
+                    .as("differences from the release's record")
+                    .isZero();
+            await().untilAsserted(() ->
+                    assertThat(tidings.troubles()).extracting(Trouble::code).isSubsetOf("replicas-few"));
         }
     }
 }

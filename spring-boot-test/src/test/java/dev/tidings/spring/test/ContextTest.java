@@ -142,9 +142,13 @@ class ContextTest {
                         "recurrence",
                         "saga_wait_step",
                         "service_binding",
+                        "service_declaration",
+                        "service_dropped",
                         "service_instance",
+                        "service_link",
                         "service_publication",
                         "service_queue",
+                        "service_revision",
                         "service_saga_step",
                         "service_trend"));
     }
