@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -71,8 +72,10 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Returns the existing topics that a queue reads: its own, and those that any version has bound. */
-    Set<Topic> sourcesOf(String queue) {
+    Set<Topic> sourcesOf(String queue, BiPredicate<String, String> skips) {
         var names = new ArrayList<>(registry.topicsOf(queue));
+        topics.lookUpOnce(names);
+        names.removeIf(topic -> skips.test(queue, topic));
         names.add(layout.topicOf(queue));
         return topics.existing(names);
     }

@@ -1,5 +1,6 @@
 package dev.tidings.kafka;
 
+import dev.tidings.BrokerCondition;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class GroupReader extends QueueReader {
         else if (!dispatcher.any(Partition::isBusy) || now - consumedAt > LONGEST_STAY.toNanos()) {
             leave();
             resolve();
+            cluster.state().resolve(aboutLeftovers());
             return Duration.ofHours(1); // the next consumption wakes it
         }
         if (cluster.state().isConnected() && (member == null || looks.isOver())) follow();
@@ -44,11 +46,33 @@ final class GroupReader extends QueueReader {
     /** Joins anew when a topic is bound, replaced or enlarged. */
     private void follow() {
         boolean isDeclaring = supervisor.isDeclaring();
-        var sources = cluster.registry().hasQueue(queue) ? cluster.sourcesOf(queue) : Set.<Topic>of();
+        var sources = cluster.registry().hasQueue(queue)
+                ? cluster.sourcesOf(queue, supervisor::isForbiddenLeftover)
+                : Set.<Topic>of();
+        reportLeftovers();
         if (member != null && member.reads(sources)) return;
         leave();
         if (!sources.isEmpty()) member = new Member(queue, supervisor.isOrdered(queue), sources, dispatcher, cluster);
         else if (!isDeclaring) report("the queue has no topic", "Declare the queue, and provide its topics.");
+    }
+
+    private void reportLeftovers() {
+        var topics = cluster.registry().topicsOf(queue).stream()
+                .filter(topic -> supervisor.isForbiddenLeftover(queue, topic))
+                .toList();
+        if (topics.isEmpty()) cluster.state().resolve(aboutLeftovers());
+        else
+            cluster.state()
+                    .report(new BrokerCondition(
+                            aboutLeftovers(),
+                            "another version has bound the topics " + topics
+                                    + ", which the user may not read; the other topics go on",
+                            "Grant Read on them. If no version handles them any more, run: ./tidings queues unbind "
+                                    + queue));
+    }
+
+    private String aboutLeftovers() {
+        return "bindings of " + queue;
     }
 
     @Override

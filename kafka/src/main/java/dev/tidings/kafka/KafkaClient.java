@@ -54,7 +54,7 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
         this.cluster = cluster;
         this.supervisor = new Supervisor(cluster);
         this.publishing = new Publishing(cluster);
-        this.lags = new Lags(cluster);
+        this.lags = new Lags(cluster, supervisor::isForbiddenLeftover);
     }
 
     @Override
@@ -156,7 +156,7 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
-        return port == QueueAdmin.class ? port.cast(new KafkaQueueAdmin(cluster, lags, supervisor)) : null;
+        return port == QueueAdmin.class ? port.cast(new KafkaQueueAdmin(cluster, supervisor)) : null;
     }
 
     @Override

@@ -35,10 +35,11 @@ final class KafkaQueueAdmin implements QueueAdmin {
 
     private record Target(String queue, String topic) {}
 
-    KafkaQueueAdmin(Cluster cluster, Lags lags, Supervisor supervisor) {
+    KafkaQueueAdmin(Cluster cluster, Supervisor supervisor) {
         this.cluster = cluster;
         this.registry = cluster.registry();
-        this.lags = lags;
+        // An operator must be able to unbind a topic whose right is gone.
+        this.lags = new Lags(cluster, (queue, topic) -> cluster.topics().isHidden(topic));
         this.supervisor = supervisor;
     }
 

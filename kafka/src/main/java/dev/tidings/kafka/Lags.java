@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -34,6 +35,7 @@ final class Lags {
     private static final Duration SAME_SAMPLE = Duration.ofSeconds(1);
 
     private final Cluster cluster;
+    private final BiPredicate<String, String> skips;
     private final Heads heads;
     private final Map<String, Counted> counted = new ConcurrentHashMap<>();
 
@@ -64,6 +66,12 @@ final class Lags {
     }
 
     Lags(Cluster cluster) {
+        this(cluster, (queue, topic) -> false);
+    }
+
+    /** @param skips tells for a queue and a bound topic whether the lag leaves it out */
+    Lags(Cluster cluster, BiPredicate<String, String> skips) {
+        this.skips = skips;
         this.cluster = cluster;
         this.heads = new Heads(cluster.settings());
     }
@@ -121,7 +129,7 @@ final class Lags {
         var reading = new Reading(new TreeMap<>(), new TreeMap<>());
         try {
             var sources = new HashMap<String, Set<Topic>>();
-            forEach(existing, reading, queue -> sources.put(queue, cluster.sourcesOf(queue)));
+            forEach(existing, reading, queue -> sources.put(queue, cluster.sourcesOf(queue, skips)));
             if (!sources.isEmpty()) dropOffline(sources, reading);
             if (!sources.isEmpty()) readGroups(sources, reading);
         } catch (KafkaException e) {

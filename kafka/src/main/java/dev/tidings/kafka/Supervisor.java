@@ -71,6 +71,19 @@ final class Supervisor {
         return wanted.orderedQueues().contains(queue);
     }
 
+    /**
+     * Returns whether only another version has bound the topic to this client's queue, and the user may not read it. The
+     * queue goes on without it. It waits for a declared topic, because a saga's timeout must not overtake its event.
+     */
+    boolean isForbiddenLeftover(String queue, String topic) {
+        var topology = wanted;
+        return cluster.topics().isUnreadable(topic)
+                && topology.queues().contains(queue)
+                && topology.bindings().stream()
+                        .noneMatch(each ->
+                                each.queue().equals(queue) && each.exchange().equals(topic));
+    }
+
     synchronized CompletionStage<Void> declare(Topology topology) {
         var declared = new CompletableFuture<Void>();
         for (var binding : topology.bindings()) wantedSince.putIfAbsent(binding, Instant.now());

@@ -15,12 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -41,6 +43,7 @@ final class Topics {
     private final boolean mayCreate;
     private final Map<String, Topic> known = new ConcurrentHashMap<>();
     private final Map<String, KafkaException> absent = new ConcurrentHashMap<>();
+    private final Set<String> onlyDescribed = ConcurrentHashMap.newKeySet();
 
     /** Tells the size of the cluster while a node restarts, because Kafka lists only the running ones. */
     private final AtomicInteger mostReplicas = new AtomicInteger();
@@ -65,17 +68,29 @@ final class Topics {
 
     /** Asks only for topics that it has never looked up. Throws if one is forbidden, because it may have records. */
     Set<Topic> existing(Collection<String> names) {
-        lookUp(names.stream()
-                .filter(name -> !known.containsKey(name) && !absent.containsKey(name))
-                .toList());
+        lookUpOnce(names);
         var topics = new HashSet<Topic>();
         for (var name : names) {
             var topic = known.get(name);
             if (topic != null) topics.add(topic);
-            else if (absent.get(name) instanceof AuthorizationException)
-                throw new AuthorizationException("topic " + name + ": " + whyAbsent(name));
+            else if (isHidden(name)) throw new AuthorizationException("topic " + name + ": " + whyAbsent(name));
         }
         return topics;
+    }
+
+    void lookUpOnce(Collection<String> names) {
+        lookUp(names.stream()
+                .filter(name -> !known.containsKey(name) && !absent.containsKey(name))
+                .toList());
+    }
+
+    /** Returns whether the user had no right at all on the topic at the last look. */
+    boolean isHidden(String name) {
+        return absent.get(name) instanceof AuthorizationException;
+    }
+
+    boolean isUnreadable(String name) {
+        return isHidden(name) || onlyDescribed.contains(name);
     }
 
     /** Returns whether the cluster has said that the topic does not exist. */
@@ -99,9 +114,14 @@ final class Topics {
 
     void lookUp(Collection<String> names) {
         if (names.isEmpty()) return;
-        admin.get().describeTopics(names).topicNameValues().forEach((name, call) -> {
+        var withRights = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+        admin.get().describeTopics(names, withRights).topicNameValues().forEach((name, call) -> {
             try {
                 var found = Calls.answer(call);
+                var rights = found.authorizedOperations(); // null or empty if the server does not tell
+                if (rights != null && rights.contains(AclOperation.DESCRIBE) && !rights.contains(AclOperation.READ))
+                    onlyDescribed.add(name);
+                else onlyDescribed.remove(name);
                 known.put(
                         name,
                         new Topic(
@@ -114,6 +134,7 @@ final class Topics {
             } catch (UnknownTopicOrPartitionException | AuthorizationException | InvalidTopicException e) {
                 absent.put(name, e);
                 known.remove(name);
+                onlyDescribed.remove(name);
             }
         });
     }

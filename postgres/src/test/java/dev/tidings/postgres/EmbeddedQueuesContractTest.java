@@ -7,6 +7,7 @@ import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
+import dev.tidings.testkit.internal.change.QueueAdminContract;
 import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The broker's contract on PostgreSQL 18. */
 @Tag("faults")
-class EmbeddedQueuesContractTest implements BrokerContract, OrderedQueueContract, TemporaryQueueContract {
+class EmbeddedQueuesContractTest
+        implements BrokerContract, OrderedQueueContract, TemporaryQueueContract, QueueAdminContract {
 
     @TempDir
     static Path directory;

@@ -7,6 +7,7 @@ import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
+import dev.tidings.testkit.internal.change.QueueAdminContract;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The broker's contract on PostgreSQL behind PgBouncer in transaction mode. */
 @Tag("release-contracts")
-class PgBouncerQueuesContractTest implements BrokerContract, OrderedQueueContract, TemporaryQueueContract {
+class PgBouncerQueuesContractTest
+        implements BrokerContract, OrderedQueueContract, TemporaryQueueContract, QueueAdminContract {
 
     @TempDir
     static Path directory;

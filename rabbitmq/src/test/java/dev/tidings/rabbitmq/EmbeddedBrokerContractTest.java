@@ -3,12 +3,13 @@ package dev.tidings.rabbitmq;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
+import dev.tidings.testkit.internal.change.QueueAdminContract;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 
 /** The same client on Qpid, which declares, returns and nacks in another way than RabbitMQ. */
 @Tag("release-contracts")
-class EmbeddedBrokerContractTest implements BrokerContract, TemporaryQueueContract {
+class EmbeddedBrokerContractTest implements BrokerContract, TemporaryQueueContract, QueueAdminContract {
 
     @AutoClose
     private final CutConnections proxy =

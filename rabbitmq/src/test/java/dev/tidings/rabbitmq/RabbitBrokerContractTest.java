@@ -4,6 +4,7 @@ import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
+import dev.tidings.testkit.internal.change.QueueAdminContract;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("rabbitmq")
 @SuppressWarnings("JUnitMethodInvoked") // only an override can give an inherited case a tag
-class RabbitBrokerContractTest implements BrokerContract, OrderedQueueContract, TemporaryQueueContract {
+class RabbitBrokerContractTest
+        implements BrokerContract, OrderedQueueContract, TemporaryQueueContract, QueueAdminContract {
 
     /** Not the shared node, because the contract stops it. It ends with the JVM. */
     private static final RabbitNode NODE = RabbitNode.start();

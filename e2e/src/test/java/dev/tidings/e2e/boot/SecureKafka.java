@@ -2,6 +2,7 @@ package dev.tidings.e2e.boot;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafkaserver.KafkaCluster;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ final class SecureKafka {
 
     static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 
-    private static final List<String> USERS = List.of(ROOT, "modest", "writer", "reader");
+    private static final List<String> USERS = List.of(ROOT, "modest", "writer", "reader", "leaver");
     private static @Nullable SecureKafka shared;
 
     private final int port = FreePort.take();
@@ -111,6 +112,27 @@ final class SecureKafka {
                 .all()
                 .get();
         await().until(() -> admin.listTopics().names().get().contains(topic));
+    }
+
+    /** Returns a broker for this user, whose name is its prefix. */
+    KafkaBroker.Builder brokerOf(String user) throws Exception {
+        return KafkaBroker.builder("localhost:" + port, user)
+                .prefix(user)
+                .properties(Map.of(
+                        "security.protocol",
+                        "SASL_SSL",
+                        "sasl.mechanism",
+                        "PLAIN",
+                        "sasl.jaas.config",
+                        MODULE + " required username=" + user + " password=\"s3cret \\\"of\\\\ all;\";",
+                        "ssl.truststore.location",
+                        authority.storeFile("stranger").toString(),
+                        "ssl.truststore.password",
+                        Authority.PASSWORD));
+    }
+
+    void delete(String topic) throws Exception {
+        admin.deleteTopics(List.of(topic)).all().get();
     }
 
     /** Deletes all topics, and so the offsets of all groups. */
