@@ -179,6 +179,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: unread records of {{ $labels.messaging_destination_name }} are lost"
           action: "Run ./tidings doctor. Repair the subscriber's data, then run ./tidings kafka clear-lost {{ $labels.messaging_destination_name }}."
+      - alert: TidingsQueueShared
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="queue-shared"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: a service with another database takes messages from {{ $labels.messaging_destination_name }}"
+          action: "Run ./tidings doctor. It names the other service, and says how to give one of them its own queue."
       - alert: TidingsHandlersStuck
         expr: max by (job, instance, messaging_destination_name) (tidings_trouble{code="handlers-stuck"})
         for: 1m

@@ -287,6 +287,15 @@ public interface Subscription {
         return QueueSubscription.from(this).formerly(queues);
     }
 
+    /**
+     * Says that services with other stores read this queue on purpose, so that this service does not report
+     * {@code queue-shared}. Each message reaches only one of them, and a store detects only its own duplicates. The
+     * instances of one store do not need it.
+     */
+    default Subscription shared() {
+        return QueueSubscription.from(this).shared();
+    }
+
     /** Wraps the handlers that were added so far, for frameworks that bind a context to the thread. */
     Subscription around(UnaryOperator<MessageHandler<?>> wrapping);
 

@@ -1,6 +1,7 @@
 package dev.tidings.kafka;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.sharing.ReaderTags;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -31,6 +32,7 @@ final class ClientSettings {
     private final Map<String, Object> producer;
     private final Map<String, Object> consumer;
     private final Map<String, Object> admin;
+    private final ReaderTags tags = new ReaderTags();
     private final boolean beginsWithOldest;
 
     ClientSettings(
@@ -122,6 +124,10 @@ final class ClientSettings {
         return beginsWithOldest;
     }
 
+    ReaderTags tags() {
+        return tags;
+    }
+
     String servers() {
         return String.valueOf(admin.get("bootstrap.servers"));
     }
@@ -135,7 +141,8 @@ final class ClientSettings {
     }
 
     KafkaConsumer<byte[], byte[]> newMember(String group) {
-        var all = named(consumer, group);
+        var all = named(
+                consumer, group + tags.of(group).map(tag -> "-" + tag.text()).orElse(""));
         all.put("group.id", group);
         return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }

@@ -4,6 +4,8 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.sharing.QueueReaders;
+import dev.tidings.internal.sharing.ReaderTags;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
@@ -156,6 +158,8 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == ReaderTags.class) return port.cast(cluster.settings().tags());
+        if (port == QueueReaders.class) return port.cast(new GroupMembers(cluster));
         return port == QueueAdmin.class ? port.cast(new KafkaQueueAdmin(cluster, supervisor)) : null;
     }
 

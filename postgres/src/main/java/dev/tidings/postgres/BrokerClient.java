@@ -7,6 +7,8 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.sharing.QueueReaders;
+import dev.tidings.internal.sharing.ReaderTags;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;
@@ -134,6 +136,8 @@ final class BrokerClient implements Broker {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == ReaderTags.class) return port.cast(reader.tags());
+        if (port == QueueReaders.class) return port.cast(new PostgresQueueReaders(database, statements, this));
         return port == QueueAdmin.class
                 ? port.cast(new PostgresQueueAdmin(database, statements, reader.topology()))
                 : null;

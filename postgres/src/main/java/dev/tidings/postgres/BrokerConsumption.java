@@ -72,9 +72,8 @@ final class BrokerConsumption implements Broker.Consumption {
         maySubscribe = true;
     }
 
-    BrokerConsumer.Request request(BrokerSession session, boolean isExclusive) {
+    BrokerConsumer.Request request(BrokerSession session, UUID id, boolean isExclusive) {
         maySubscribe = false;
-        var id = UUID.randomUUID();
         if (temporary == null) return new BrokerConsumer.Request(session, id, name, isExclusive, null);
         // A reply address has at most 255 characters.
         var address = name + ".tmp-" + Long.toString(id.getLeastSignificantBits() >>> 13, 36);

@@ -2,6 +2,7 @@ package dev.tidings.postgres;
 
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.sharing.ReaderTags;
 import dev.tidings.postgres.BrokerConsumer.Claim;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +37,7 @@ final class BrokerReader implements BackgroundTask.Pass {
     private final BrokerState state;
     private final BrokerTopology topology;
     private final List<BrokerConsumption> consumptions = new CopyOnWriteArrayList<>();
+    private final ReaderTags tags = new ReaderTags();
     private final BackgroundTask task;
     private volatile boolean hasOrphans;
     private @Nullable Long lingersUntil; // for the task's thread
@@ -53,6 +56,10 @@ final class BrokerReader implements BackgroundTask.Pass {
 
     BackgroundTask task() {
         return task;
+    }
+
+    ReaderTags tags() {
+        return tags;
     }
 
     BrokerTopology topology() {
@@ -156,7 +163,10 @@ final class BrokerReader implements BackgroundTask.Pass {
             expect(List.of(consumer.queue()));
         } else if (consumption.needsConsumer()) {
             topology.declareOn(connection, session); // the queue may be as new as its consumption
-            var request = consumption.request(session, topology.isOrdered(consumption.name()));
+            var id = tags.of(consumption.name())
+                    .map(PostgresQueueReaders::newConsumerId)
+                    .orElseGet(UUID::randomUUID);
+            var request = consumption.request(session, id, topology.isOrdered(consumption.name()));
             var queue = database.callOn(connection, open -> statements.subscribe(open, request));
             if (queue == null) {
                 state.report(about(consumption), "its queue or its exchange does not exist", "Declare it");

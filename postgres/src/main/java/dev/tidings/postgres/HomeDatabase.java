@@ -2,10 +2,12 @@ package dev.tidings.postgres;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 
 /**
  * The database in which the relay and the other loops work. A routing {@code DataSource} or a joined connection may lead
@@ -14,6 +16,8 @@ import java.util.concurrent.FutureTask;
 final class HomeDatabase {
 
     private static final String IDENTITY = KnownServers.in("select {server}, current_database()");
+
+    private static final Pattern SERVER_AND_NAME = Pattern.compile("^jdbc:[\\w:-]+//([^/?@;]*/[^?@;&=]*)(\\?|$)");
 
     private final Database database;
     private final Set<Address> known = ConcurrentHashMap.newKeySet();
@@ -31,6 +35,15 @@ final class HomeDatabase {
     /** Turns the checks on. A store that runs no service has no relay. */
     void watch() {
         isWatching = true;
+    }
+
+    /** Returns server and name without credentials, if they are known. */
+    Optional<String> address() {
+        return known.stream()
+                .flatMap(each ->
+                        SERVER_AND_NAME.matcher(String.valueOf(each.url())).results())
+                .map(found -> found.group(1))
+                .min(String::compareTo);
     }
 
     /** Spares the first comparison. If this is wrong, the first statement of a loop corrects it. */

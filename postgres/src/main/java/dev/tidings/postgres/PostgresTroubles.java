@@ -1,6 +1,7 @@
 package dev.tidings.postgres;
 
 import dev.tidings.Trouble;
+import dev.tidings.internal.sharing.StoreInstances;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.TroubleRecords;
 import java.sql.Array;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The function {@code troubles}, and rows of {@code instance_trouble}. */
-final class PostgresTroubles implements TroubleRecords {
+final class PostgresTroubles implements TroubleRecords, StoreInstances {
 
     private static final String FIND = "select code, name, rows, waited, why from {schema}.troubles(?)";
 
@@ -31,6 +32,8 @@ final class PostgresTroubles implements TroubleRecords {
                reasons = excluded.reasons, expires_at = excluded.expires_at""";
 
     private static final String FORGET = "delete from {schema}.instance_trouble where instance = ?";
+
+    private static final String LEASES = "select owner, expires_at from {schema}.outbox_relay where expires_at > now()";
 
     /** After this time, the next look is nearly due. */
     private static final int SECONDS = 5;
@@ -65,6 +68,25 @@ final class PostgresTroubles implements TroubleRecords {
         var age = row.wasNull() ? null : Duration.ofMillis(waited);
         return new Trouble(
                 row.getString("code"), row.getString("name"), row.getLong("rows"), age, row.getString("why"));
+    }
+
+    @Override
+    public List<StoreInstances.Lease> leases() {
+        return database.ask(connection -> {
+            try (var statement = connection.prepareStatement(schema.in(LEASES));
+                    var rows = statement.executeQuery()) {
+                var all = new ArrayList<StoreInstances.Lease>();
+                while (rows.next())
+                    all.add(new StoreInstances.Lease(
+                            rows.getString(1), rows.getTimestamp(2).toInstant()));
+                return all;
+            }
+        });
+    }
+
+    @Override
+    public String address() {
+        return database.home().address().map(address -> address + "/").orElse("") + schema.name();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.sharing.ReaderTags;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
@@ -42,6 +43,7 @@ final class AmqpBroker implements Broker {
 
     private final Conditions conditions = new Conditions();
     private final Semaphore turnToDeclare = new Semaphore(1, true);
+    private final ReaderTags tags = new ReaderTags();
     private final ExistingParts existing;
     private final @Nullable Integer priority;
     private final ConnectionSupervisor publishing;
@@ -122,6 +124,7 @@ final class AmqpBroker implements Broker {
             throw new IllegalArgumentException("prefetch must be 1 to 65535: " + prefetch);
         var consumer = new QueueReader(
                 queue, prefetch, receiver, consuming::nudge, consumingSide.clock, conditions, temporary);
+        tags.of(queue).ifPresent(consumer::show);
         consumingSide.readers.add(consumer);
         consumingSide.startIfWanted();
         consuming.nudge();
@@ -165,6 +168,7 @@ final class AmqpBroker implements Broker {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == ReaderTags.class) return port.cast(tags);
         return port == QueueAdmin.class ? port.cast(admin) : null;
     }
 

@@ -11,6 +11,7 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.BrokerCondition;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.sharing.ReaderTag;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
 import java.io.IOException;
@@ -52,6 +53,7 @@ final class QueueReader {
     private @Nullable Receiver current; // guarded by this
     private volatile long since; // when the current channel was opened
     private String tag = ""; // guarded by this
+    private @Nullable ReaderTag shown; // guarded by this
     private volatile boolean cancelled;
 
     /** @param ended called when the channel or its consumer has ended and must be replaced */
@@ -81,6 +83,11 @@ final class QueueReader {
         this.receiver = receiver;
         this.ended = ended;
         this.clock = clock;
+    }
+
+    /** The doctor reads it through the management plug-in. */
+    synchronized void show(ReaderTag reader) {
+        shown = reader;
     }
 
     String queue() {
@@ -156,9 +163,9 @@ final class QueueReader {
         try {
             var reading = new Receiver(opened);
             opened.basicQos(prefetch);
-            tag = temporary == null
-                    ? opened.basicConsume(queue, false, arguments, reading)
-                    : temporary.consumeOn(opened, reading);
+            if (temporary != null) tag = temporary.consumeOn(opened, reading);
+            else if (shown == null) tag = opened.basicConsume(queue, false, arguments, reading);
+            else tag = opened.basicConsume(queue, false, shown.text(), false, false, arguments, reading);
             current = reading;
             since = System.nanoTime();
             opened.addShutdownListener(this::ended); // called at once if the channel is already closed

@@ -5,6 +5,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.QueueSubscription;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,6 +173,15 @@ record SubscriptionSettings(Map<String, String> values, boolean isSlice) {
                     throw new InvalidPropertyException(
                             key, "is '" + value + "'", "Set it to a URI such as urn:shop:user-service.");
                 }
+            }
+        },
+        SHARED("shared") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                if (bool(key, value)) return subscription.shared();
+                if (!QueueSubscription.from(subscription).identity().isShared()) return subscription;
+                throw new InvalidPropertyException(
+                        key, "is false, but the Subscription bean says shared()", "Remove one of the two.");
             }
         },
         FORMERLY("formerly") {

@@ -101,6 +101,7 @@ final class TidingsHealth {
                     BINDING_LEFT,
                     QUEUE_PAUSED,
                     QUEUE_UNCONSUMED,
+                    QUEUE_SHARED,
                     SNAPSHOT_OLD,
                     REPLICAS_FEW,
                     PARTITIONS_CHANGED,

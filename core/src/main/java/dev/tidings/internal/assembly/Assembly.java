@@ -50,6 +50,7 @@ import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.saga.SagaEngine;
+import dev.tidings.internal.sharing.SharedQueueWatch;
 import dev.tidings.internal.trouble.Lookout;
 import dev.tidings.internal.trouble.TroubleNotes;
 import dev.tidings.spi.Broker;
@@ -153,7 +154,9 @@ public final class Assembly {
             housekeeper.add("changes", changes);
             requireNonNull(recorder).recordOnly(changes::isSettled);
         }
-        this.lookout = newLookout(changes == null ? List::of : changes::troubles);
+        var sharing = SharedQueueWatch.of(broker, store, name, source, subscriptions);
+        if (sharing != null) housekeeper.add("readers", sharing);
+        this.lookout = newLookout(changes, sharing);
         addChores(housekeeper, subscriptions, listeners, relay);
         if (recorder != null) messaging.published().whenNew(housekeeper.add("description", recorder));
         if (trends != null) housekeeper.add("trends", trends);
@@ -343,7 +346,13 @@ public final class Assembly {
                 records, ThisInstance.named(name, source, queues), counts, ages::now, environment::nanoTime);
     }
 
-    private Lookout newLookout(Supplier<List<Trouble>> ofChanges) {
+    private Lookout newLookout(@Nullable ChangeWatch changes, @Nullable SharedQueueWatch sharing) {
+        Supplier<List<Trouble>> ofChanges = () -> {
+            var all = new ArrayList<Trouble>();
+            if (changes != null) all.addAll(changes.troubles());
+            if (sharing != null) all.addAll(sharing.troubles());
+            return all;
+        };
         var work = new Lookout.Work(
                 consumers.topology().queues(),
                 consumers::states,

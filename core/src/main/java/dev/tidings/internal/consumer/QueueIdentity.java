@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param formerly empty if the application says that there is none; null if it says nothing
  * @param origins the files that may spell the queue's name
+ * @param isShared whether services with other stores may read the queue
  */
-public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins) {
-    static final QueueIdentity UNKNOWN = new QueueIdentity(null, Set.of());
+public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins, boolean isShared) {
+    static final QueueIdentity UNKNOWN = new QueueIdentity(null, Set.of(), false);
 
     /** A class file or a text on the class path. */
     public record Origin(String path, @Nullable ClassLoader loader) {
@@ -52,7 +53,7 @@ public record QueueIdentity(@Nullable Set<String> formerly, Set<Origin> origins)
     QueueIdentity and(QueueIdentity other) {
         var former =
                 formerly == null ? other.formerly : other.formerly == null ? formerly : union(formerly, other.formerly);
-        return new QueueIdentity(former, union(origins, other.origins));
+        return new QueueIdentity(former, union(origins, other.origins), isShared || other.isShared);
     }
 
     private static <T> Set<T> union(Set<T> some, Set<T> others) {

@@ -340,12 +340,17 @@ public final class QueueSubscription implements Subscription {
         for (var former : queues)
             if (!Correlation.isValidId(former) || former.equals(queue))
                 throw invalid("formerly needs the name of another queue, not '" + LogText.of(former) + "'.");
-        return with(new QueueIdentity(Set.copyOf(List.of(queues)), Set.of()));
+        return with(new QueueIdentity(Set.copyOf(List.of(queues)), Set.of(), false));
+    }
+
+    @Override
+    public QueueSubscription shared() {
+        return with(new QueueIdentity(null, Set.of(), true));
     }
 
     /** Adds a file that may spell the queue's name. */
     public QueueSubscription namedIn(QueueIdentity.Origin file) {
-        return with(new QueueIdentity(null, Set.of(file)));
+        return with(new QueueIdentity(null, Set.of(file), false));
     }
 
     private QueueSubscription with(QueueIdentity more) {

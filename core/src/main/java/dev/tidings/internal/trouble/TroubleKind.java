@@ -86,6 +86,7 @@ public enum TroubleKind {
             ERROR, INSTANCE, "Messages are over their age budget", faces("lateMessages", "OverAgeBudget", Page.QUEUE)),
     CIRCUIT_BREAKER_OPEN(
             WARNING, INSTANCE, "A circuit breaker is open", faces("circuitBreakers", "CircuitBreakerOpen", Page.QUEUE)),
+    QUEUE_SHARED(ERROR, INSTANCE, "Two stores share a queue", faces("sharedQueues", "QueueShared", Page.QUEUE)),
     HANDLERS_STUCK(WARNING, INSTANCE, "Handlers do not return", faces("stuckHandlers", "HandlersStuck", Page.HANDLER)),
     TICK_FAILS(WARNING, INSTANCE, "A recurring message fails", faces("failingTicks", "TickFails", Page.SCHEDULED)),
     QUEUE_MOVING(WARNING, INSTANCE, "Work moves between queues", faces("movingQueues", "QueueMoving", Page.QUEUE)),

@@ -50,7 +50,9 @@ class CatalogueWalkTest {
 
     private static Ward.Transport transportOf(TroubleKind kind) {
         if (KafkaCases.all().containsKey(kind)) return Ward.Transport.KAFKA;
-        return kind == TroubleKind.SNAPSHOT_OLD ? Ward.Transport.POSTGRES : Ward.Transport.RABBITMQ;
+        return kind == TroubleKind.SNAPSHOT_OLD || kind == TroubleKind.QUEUE_SHARED
+                ? Ward.Transport.POSTGRES
+                : Ward.Transport.RABBITMQ;
     }
 
     private TroubleKind walk(TroubleKind kind, Case chosen, Servers servers) throws Exception {

@@ -8,9 +8,12 @@ import static dev.tidings.internal.trouble.TroubleKind.LANES_OWNERLESS;
 import static dev.tidings.internal.trouble.TroubleKind.SNAPSHOT_OLD;
 
 import dev.tidings.BrokerStatus;
+import dev.tidings.Tidings;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
@@ -32,10 +35,26 @@ final class ServerCases {
                 ward -> cutOff(ward, Protocol.POSTGRES),
                 BROKER_REFUSES,
                 ServerCases::noRightToRead,
+                TroubleKind.QUEUE_SHARED,
+                ServerCases::secondStore,
                 SNAPSHOT_OLD,
                 ServerCases::longReport,
                 BROKER_BLOCKED,
                 ServerCases::memoryAlarm);
+    }
+
+    private static Remedy secondStore(Ward ward) throws Exception {
+        ward.start();
+        var pool = ward.closeLater(ward.servers().pool(ward.servers().database().port(), 4));
+        var other = ward.closeLater(Tidings.builder()
+                .source("urn:test:copy")
+                .broker(ward.broker(pool))
+                .store(PostgresStore.of(pool, ward.name() + "_copy").migrate())
+                .format(CloudEventsJson.format())
+                .subscribe(ward.mail.subscription())
+                .build());
+        other.start();
+        return other::close;
     }
 
     /** Only this instance loses the server. */

@@ -129,7 +129,7 @@ final class Ward implements AutoCloseable {
         };
     }
 
-    private Broker broker(DataSource pool) {
+    Broker broker(DataSource pool) {
         return switch (transport) {
             case RABBITMQ ->
                 RabbitBroker.builder(URI.create(brokerUri(brokerPort))).build();

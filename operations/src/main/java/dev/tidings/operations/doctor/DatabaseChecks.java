@@ -44,8 +44,12 @@ final class DatabaseChecks {
         ofService.run(new SchemaChecks(new Tables(service, bounds), maxAge).all());
         for (var queue : ofService.ask("inbox of " + store.schema(), store::consumers, Set.<String>of())) {
             consumed.putIfAbsent(queue, service.name());
-            sharedQueues.consumed(queue, store.schema());
+            sharedQueues.consumed(queue, service);
         }
+    }
+
+    SharedQueues sharedQueues() {
+        return sharedQueues;
     }
 
     Set<String> paused() {

@@ -107,6 +107,7 @@ public final class Doctor {
         var services = schemas(there).stream()
                 .map(schema -> new Service(schema, database, schema))
                 .toList();
+        if (request.management() != null) databaseChecks.sharedQueues().expectManagement();
         databaseChecks.lookAt(services, there);
     }
 
@@ -168,7 +169,9 @@ public final class Doctor {
         var management = address == null ? null : new ManagementPlugin(address, access);
         var known = new LinkedHashMap<String, WatchedQueue>();
         for (var queue : queues) known.put(queue.name(), queue);
-        if (management != null) examination.run(new QueueApplications(management, known.keySet()));
+        if (management != null)
+            examination.run(new QueueApplications(
+                    management, known.keySet(), databaseChecks.sharedQueues().storesOfInstances()));
         for (var queue : databaseChecks.paused()) known.putIfAbsent(queue, new WatchedQueue(queue, false));
         boolean wholeVhost = request.schemas().isEmpty() && request.queues().isEmpty();
         examination.run(new QueuePolicies(management, known.values(), wholeVhost));

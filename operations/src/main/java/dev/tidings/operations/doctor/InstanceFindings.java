@@ -29,6 +29,7 @@ final class InstanceFindings {
         return switch (kind) {
             case HANDLERS_STUCK ->
                 Sentences.count(trouble.count(), "handler") + " of " + trouble.name() + " did not return.";
+            case QUEUE_SHARED -> "The queue " + trouble.name() + " " + trouble.reason() + ".";
             case TICK_FAILS -> "The recurring message " + trouble.name() + " is not published." + reason;
             case BROKER_REFUSES -> "The broker refuses " + trouble.name() + "." + reason;
             case BROKER_BLOCKED -> "The broker takes no messages." + reason;
@@ -58,6 +59,7 @@ final class InstanceFindings {
                         true,
                         "its circuit breaker is " + trouble.reason() + ", so its messages wait",
                         "Fix the service that its handlers call. The circuit breaker then closes by itself.");
+            case QUEUE_SHARED -> new Words(true, trouble.reason(), SharedQueues.remedy(trouble.name()));
             case HANDLERS_STUCK ->
                 new Words(
                         false,

@@ -1,18 +1,22 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.sharing.ReaderTag;
 import dev.tidings.operations.access.ManagementPlugin;
 import dev.tidings.operations.access.UnreachableException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Check that only one application consumes each queue. The connection names in RabbitMQ's management plug-in identify
- * the applications.
+ * the applications, and the tags of consumers their stores.
  */
 final class QueueApplications implements Check {
 
@@ -24,20 +28,28 @@ final class QueueApplications implements Check {
 
     private final ManagementPlugin management;
     private final Set<String> queues;
+    private final Map<Long, String> stores;
 
     QueueApplications(ManagementPlugin management, Set<String> queues) {
+        this(management, queues, Map.of());
+    }
+
+    /** @param stores the schemas of the known instances, by their keys */
+    QueueApplications(ManagementPlugin management, Set<String> queues, Map<Long, String> stores) {
+        this.stores = Map.copyOf(stores);
         this.management = management;
         this.queues = Set.copyOf(queues);
     }
 
     /** The consumers of one queue: names of applications, and connections without such a name. */
-    private record Consumers(Set<String> applications, Set<String> unnamed) {
+    private record Consumers(Set<String> applications, Set<String> unnamed, Set<Optional<ReaderTag>> tags) {
 
         Consumers() {
-            this(new TreeSet<>(), new TreeSet<>());
+            this(new TreeSet<>(), new TreeSet<>(), new HashSet<>());
         }
 
-        void add(String connection, String name) {
+        void add(String connection, String name, String tag) {
+            tags.add(ReaderTag.in(tag));
             var application = name.endsWith(CONSUMING) ? name.substring(0, name.length() - CONSUMING.length()) : name;
             if (application.isEmpty() || application.equals(DEFAULT_NAME)) unnamed.add(connection);
             else applications.add(application);
@@ -80,23 +92,46 @@ final class QueueApplications implements Check {
                     consumer.path("channel_details").path("connection_name").asString("");
             var name = names.get(connection); // null while the connection is so new that it is not listed
             if (name != null && queues.contains(queue))
-                consumers.computeIfAbsent(queue, unknown -> new Consumers()).add(connection, name);
+                consumers
+                        .computeIfAbsent(queue, unknown -> new Consumers())
+                        .add(connection, name, consumer.path("consumer_tag").asString(""));
         }
         return findings(consumers);
     }
 
     private List<Finding> findings(Map<String, Consumers> consumers) {
         var findings = new ArrayList<Finding>();
-        consumers.forEach((queue, all) -> {
-            var applications = new ArrayList<>(all.applications());
-            if (!applications.isEmpty() && !all.unnamed().isEmpty()) applications.add("an application without a name");
-            if (applications.size() > 1) findings.add(SharedQueues.shared(queue, String.join(", ", applications)));
-            else if (all.unnamed().size() > 1)
-                findings.add(unnamed(queue, all.unnamed().size()));
-        });
+        consumers.forEach((queue, all) -> finding(queue, all).ifPresent(findings::add));
         if (findings.isEmpty())
             findings.add(Finding.note("queue-shared", about(), "no queue is consumed by more than one application"));
         return findings;
+    }
+
+    private Optional<Finding> finding(String queue, Consumers all) {
+        var tags = all.tags().stream().flatMap(Optional::stream).toList();
+        if (!tags.isEmpty() && tags.stream().allMatch(ReaderTag::isShared)) return Optional.empty();
+        var schemas = tags.stream()
+                .map(tag -> stores.getOrDefault(tag.instance(), ""))
+                .collect(Collectors.toSet());
+        if (schemas.size() > 1)
+            return Optional.of(SharedQueues.shared(
+                    queue,
+                    tags.stream()
+                            .map(ReaderTag::description)
+                            .distinct()
+                            .sorted()
+                            .collect(Collectors.joining(", "))));
+        boolean isOneStore = tags.size() == all.tags().size() && !schemas.contains("");
+        return isOneStore ? Optional.empty() : byNames(queue, all);
+    }
+
+    private static Optional<Finding> byNames(String queue, Consumers all) {
+        var applications = new ArrayList<>(all.applications());
+        if (!applications.isEmpty() && !all.unnamed().isEmpty()) applications.add("an application without a name");
+        if (applications.size() > 1) return Optional.of(SharedQueues.shared(queue, String.join(", ", applications)));
+        return all.unnamed().size() > 1
+                ? Optional.of(unnamed(queue, all.unnamed().size()))
+                : Optional.empty();
     }
 
     private static Finding unnamed(String queue, int connections) {

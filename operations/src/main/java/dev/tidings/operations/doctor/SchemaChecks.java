@@ -60,6 +60,7 @@ final class SchemaChecks {
             case QUEUE_LATE,
                     OVER_AGE_BUDGET,
                     CIRCUIT_BREAKER_OPEN,
+                    QUEUE_SHARED,
                     HANDLERS_STUCK,
                     TICK_FAILS,
                     QUEUE_MOVING,

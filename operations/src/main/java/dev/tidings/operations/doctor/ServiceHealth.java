@@ -27,6 +27,7 @@ final class ServiceHealth implements Check {
             TroubleKind.BROKER_DISCONNECTED.healthKey(),
             TroubleKind.BROKER_REFUSES.healthKey(),
             TroubleKind.CIRCUIT_BREAKER_OPEN.healthKey(),
+            TroubleKind.QUEUE_SHARED.healthKey(),
             TroubleKind.HANDLERS_STUCK.healthKey(),
             TroubleKind.TICK_FAILS.healthKey());
 
@@ -77,6 +78,8 @@ final class ServiceHealth implements Check {
         details.properties().stream()
                 .filter(each -> !EXPECTED.contains(each.getKey()))
                 .forEach(each -> findings.add(attention(each.getKey(), each.getValue())));
+        for (var each : details.path(TroubleKind.QUEUE_SHARED.healthKey()).properties())
+            findings.add(of(TroubleKind.QUEUE_SHARED.at(each.getKey(), 1, text(each.getValue()))));
         for (var each : details.path(TroubleKind.HANDLERS_STUCK.healthKey()).properties())
             findings.add(of(
                     TroubleKind.HANDLERS_STUCK.at(each.getKey(), each.getValue().asLong(1), "")));

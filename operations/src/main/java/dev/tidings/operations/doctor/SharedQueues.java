@@ -1,24 +1,45 @@
 package dev.tidings.operations.doctor;
 
+import dev.tidings.internal.sharing.ReaderTag;
+import dev.tidings.internal.sharing.SharedQueueWatch;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.text.Tool;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * Check that only one application consumes each queue. Two applications would share its messages, and each would miss
- * some. Not thread-safe.
+ * Check that only one schema of a database has consumed each queue. Two applications would share its messages, and each
+ * would miss some. Not thread-safe.
  */
 final class SharedQueues implements Check {
 
     private static final String CODE = "queue-shared";
 
-    private final Map<String, List<String>> schemas = new LinkedHashMap<>();
+    /** On RabbitMQ, only the management plug-in shows the tags of consumers. */
+    private static final String JUDGED_BY_TAGS = """
+        select from {schema}.service_running() where ? = any(queues) and transport <> '' and (? or transport <> 'rabbitmq')""";
 
-    /** Records that the inbox of a schema knows this queue. */
-    void consumed(String queue, String schema) {
-        schemas.computeIfAbsent(queue, unknown -> new ArrayList<>()).add(schema);
+    /** An instance reports once a minute, also while a blocked broker keeps it from relaying. */
+    private static final String INSTANCES = """
+        select owner from {schema}.outbox_relay where expires_at > now()
+        union select name from {schema}.service_instance where seen_at > now() - interval '90 seconds'""";
+
+    private final Map<String, List<Service>> services = new LinkedHashMap<>();
+    private boolean hasManagement;
+
+    /** Records that the inbox of a service knows this queue. */
+    void consumed(String queue, Service service) {
+        services.computeIfAbsent(queue, unknown -> new ArrayList<>()).add(service);
+    }
+
+    /** Says that {@link QueueApplications} runs too. */
+    void expectManagement() {
+        hasManagement = true;
     }
 
     @Override
@@ -28,10 +49,40 @@ final class SharedQueues implements Check {
 
     @Override
     public List<Finding> look() {
-        return schemas.entrySet().stream()
-                .filter(each -> each.getValue().size() > 1)
-                .map(each -> shared(each.getKey(), "schemas " + String.join(", ", each.getValue())))
-                .toList();
+        var findings = new ArrayList<Finding>();
+        services.forEach((queue, all) -> {
+            if (all.size() > 1 && !all.stream().allMatch(service -> isJudgedByTags(queue, service)))
+                findings.add(shared(
+                        queue,
+                        all.stream()
+                                .map(each -> each.store().schema())
+                                .collect(Collectors.joining(", ", "schemas ", ""))));
+        });
+        return findings;
+    }
+
+    /** Only the tags of running instances tell whether sharing is meant. */
+    private boolean isJudgedByTags(String queue, Service service) {
+        try {
+            return !service.query(JUDGED_BY_TAGS, row -> true, queue, hasManagement)
+                    .isEmpty();
+        } catch (SQLException e) { // without the right, the finding stays
+            return false;
+        }
+    }
+
+    /** Returns the schemas of the instances that run or have just stopped, by their keys. */
+    Map<Long, String> storesOfInstances() {
+        var stores = new HashMap<Long, String>();
+        try {
+            for (var service :
+                    services.values().stream().flatMap(List::stream).distinct().toList())
+                for (var name : service.query(INSTANCES, row -> row.getString(1)))
+                    stores.put(ReaderTag.keyOf(name), service.store().schema());
+            return stores;
+        } catch (SQLException e) { // the names of the connections still tell applications apart
+            return Map.of();
+        }
     }
 
     /** @param who the known applications */
@@ -40,10 +91,11 @@ final class SharedQueues implements Check {
                 CODE,
                 "queue " + queue,
                 "is consumed by more than one application: " + who,
-                "Each message reaches only one of them. If that one does not know the type, the message becomes a dead"
-                        + " letter after an hour. Give each application its own queue. If one no longer consumes this"
-                        + " queue, delete its row from the table inbox_consumer, and run " + Tool.COMMAND
-                        + " contracts retire "
-                        + queue + " --schema with its schema.");
+                remedy(queue)
+                        + " The doctor sees that setting while the services run, and on RabbitMQ only with --management.");
+    }
+
+    static String remedy(String queue) {
+        return SharedQueueWatch.remedy(queue).replace("./tidings", Tool.COMMAND);
     }
 }

@@ -10,7 +10,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.sharing.QueueReaders;
+import dev.tidings.internal.sharing.ReaderTag;
+import dev.tidings.internal.sharing.ReaderTags;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.Delivery;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
@@ -19,6 +23,7 @@ import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.contract.broker.Received;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -26,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The rules of {@link QueueAdmin}, one case per rule. */
+/** The rules of {@link QueueAdmin} and {@link QueueReaders}, one case per rule. */
 @Timeout(Patience.LONGEST_CASE)
 public interface QueueAdminContract {
 
@@ -126,6 +131,27 @@ public interface QueueAdminContract {
             assertThat(admin.depthOf(names.queue())).isNull();
             declared(broker, names.topology());
             awaitUnread(broker, names, 0);
+        }
+    }
+
+    @Test
+    default void a_tagged_consumer_works_and_shows_its_tag_if_the_broker_lists_readers() {
+        var names = Names.fresh();
+        var tag = new ReaderTag(ReaderTag.keyOf("one"), false, "urn:test:mails", "db:5432/mails/tidings");
+        try (var tagged = started(fixture());
+                var plain = started(fixture())) {
+            declared(tagged, names.topology());
+            requireNonNull(tagged.adapterPort(ReaderTags.class)).put(names.queue(), () -> tag);
+            for (var each : List.of(tagged, plain)) each.consume(names.queue(), 1, Delivery::ack);
+            eventually().until(() -> new QueueDepth(0, 2).equals(adminOf(plain).depthOf(names.queue())));
+            var readers = plain.adapterPort(QueueReaders.class);
+            if (readers == null) return;
+
+            requireNonNull(tagged.adapterPort(QueueReaders.class)).introduce(tag);
+
+            eventually()
+                    .untilAsserted(
+                            () -> assertThat(readers.of(Set.of(names.queue()))).containsValue(Set.of(tag)));
         }
     }
 
