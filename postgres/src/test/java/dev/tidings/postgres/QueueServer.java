@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.spi.Broker;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import java.util.concurrent.Callable;
+import javax.sql.DataSource;
 
 /** A database of its own for the broker's contract, which stops and starts it. */
 final class QueueServer implements BrokerFixture, AutoCloseable {
@@ -20,6 +21,10 @@ final class QueueServer implements BrokerFixture, AutoCloseable {
         this.pool = pool;
         pool.setMaximumPoolSize(10);
         pool.setMinimumIdle(0);
+    }
+
+    DataSource pool() {
+        return pool;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.tidings.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import java.util.List;
@@ -143,6 +144,18 @@ class TidingsPropertiesTest {
                             .extracting(Subscription::concurrency)
                             .containsExactly(7);
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_property_says_whether_a_queue_is_shared(boolean isShared) {
+        var settings = new SubscriptionSettings(Map.of("mails.shared", String.valueOf(isShared)));
+
+        assertThat(settings.appliedTo(List.of(Subscription.of("mails"))))
+                .singleElement()
+                .returns(
+                        isShared,
+                        each -> QueueSubscription.from(each).identity().isShared());
     }
 
     private static SanitizableData data(String key, String value) {

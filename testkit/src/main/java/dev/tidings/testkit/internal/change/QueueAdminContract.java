@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.BrokerRefusalException;
+import dev.tidings.UnavailableException;
 import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.internal.sharing.QueueReaders;
 import dev.tidings.internal.sharing.ReaderTag;
@@ -143,7 +144,9 @@ public interface QueueAdminContract {
             declared(tagged, names.topology());
             requireNonNull(tagged.adapterPort(ReaderTags.class)).put(names.queue(), () -> tag);
             for (var each : List.of(tagged, plain)) each.consume(names.queue(), 1, Delivery::ack);
-            eventually().until(() -> new QueueDepth(0, 2).equals(adminOf(plain).depthOf(names.queue())));
+            eventually()
+                    .ignoreException(UnavailableException.class)
+                    .until(() -> new QueueDepth(0, 2).equals(adminOf(plain).depthOf(names.queue())));
             var readers = plain.adapterPort(QueueReaders.class);
             if (readers == null) return;
 
