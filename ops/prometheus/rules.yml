@@ -95,6 +95,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} fail again and again"
           action: "Run ./tidings doctor. It shows the latest error."
+      - alert: TidingsSagaVersionMissing
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="saga-version-missing"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} need a version that no instance has"
+          action: "Run ./tidings doctor. It names the version. Deploy it again, and keep the saga's queues."
       - alert: TidingsSagaWaitOverdue
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="waits-overdue"})
         for: 1m

@@ -50,6 +50,12 @@ final class PostgresTroubles implements TroubleRecords, StoreInstances {
 
     @Override
     public List<Trouble> find() {
+        var all = new ArrayList<>(ofFunction());
+        all.addAll(MissingSagaVersions.in(database, schema));
+        return all;
+    }
+
+    private List<Trouble> ofFunction() {
         return database.ask(connection -> {
             try (var statement = connection.prepareStatement(schema.in(FIND))) {
                 statement.setQueryTimeout(SECONDS);

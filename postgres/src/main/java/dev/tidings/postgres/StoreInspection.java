@@ -1,6 +1,7 @@
 package dev.tidings.postgres;
 
 import dev.tidings.Pauses;
+import dev.tidings.Trouble;
 import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
@@ -175,6 +176,11 @@ public final class StoreInspection {
     /** Returns the messages that Tidings handles again without a person. */
     public Retries retries() {
         return new PostgresRetries(database, schema);
+    }
+
+    /** Returns the trouble {@code saga-version-missing} for each version with open sagas that no running instance has. */
+    public List<Trouble> missingSagaVersions() {
+        return MissingSagaVersions.in(database, schema);
     }
 
     public Sagas sagas() {

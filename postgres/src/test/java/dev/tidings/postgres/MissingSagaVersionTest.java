@@ -48,6 +48,22 @@ class MissingSagaVersionTest {
 
     @Test
     @Tag("release-large")
+    void an_instance_that_has_stood_back_goes_on_when_the_later_version_is_withdrawn() throws Exception {
+        var old = services.orders(keyedBy(1, Approved::order));
+        for (int i = 0; i < 25; i++) OrderServices.place(old, "o" + i, 1);
+        reviews.awaitOpen(25);
+        services.orders(keyedBy(1, Approved::order), keyedBy(2, Approved::by)).close();
+        // The broker chooses which instance begins a saga.
+        world.execute("update {schema}.saga set version = 2 where key like 'o2_'");
+
+        for (int i = 0; i < 20; i++) old.publisher().publish(new Approved("o" + i, "ada"));
+        world.execute("update {schema}.saga_wait_step set seen_at = seen_at - interval '1 minute'");
+
+        await().untilAsserted(() -> assertThat(services.ends()).hasSize(20));
+    }
+
+    @Test
+    @Tag("release-large")
     void an_event_that_the_returned_version_cannot_read_holds_up_no_other_and_can_be_replayed() throws Exception {
         var isBroken = new AtomicBoolean(true);
         var first = keyedBy(1, Approved::order);

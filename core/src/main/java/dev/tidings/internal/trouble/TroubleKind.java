@@ -35,6 +35,11 @@ public enum TroubleKind {
     SCHEDULE_OVERDUE(
             ERROR, STORE, "Scheduled messages are overdue", faces("overdueSchedule", "MessagesLate", Page.SCHEDULED)),
     SAGAS_FAILING(ERROR, STORE, "Sagas keep failing", faces("failingSagas", "SagaFailing", Page.SAGAS)),
+    SAGA_VERSION_MISSING(
+            ERROR,
+            STORE,
+            "A saga's version is missing",
+            faces("missingSagaVersions", "SagaVersionMissing", Page.SAGAS)),
     WAITS_OVERDUE(ERROR, STORE, "Sagas wait beyond their time", faces("overdueWaits", "SagaWaitOverdue", Page.SAGAS)),
     SUBJECTS_BLOCKED(
             ERROR,
@@ -200,7 +205,7 @@ public enum TroubleKind {
 
     /** Returns whether each start or deployment causes this for a moment. An instance then waits for a second look. */
     public boolean isUsualForAMoment() {
-        return this == LANES_OWNERLESS || this == QUEUE_UNCONSUMED;
+        return this == SAGA_VERSION_MISSING || this == LANES_OWNERLESS || this == QUEUE_UNCONSUMED;
     }
 
     public boolean is(Trouble trouble) {

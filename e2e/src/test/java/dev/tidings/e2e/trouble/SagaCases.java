@@ -3,6 +3,7 @@ package dev.tidings.e2e.trouble;
 import static dev.tidings.internal.trouble.TroubleKind.SAGAS_FAILING;
 import static dev.tidings.internal.trouble.TroubleKind.SAGAS_OVERDUE;
 import static dev.tidings.internal.trouble.TroubleKind.SAGAS_STUCK;
+import static dev.tidings.internal.trouble.TroubleKind.SAGA_VERSION_MISSING;
 import static dev.tidings.internal.trouble.TroubleKind.WAITS_OVERDUE;
 import static java.util.Objects.requireNonNull;
 
@@ -52,6 +53,8 @@ final class SagaCases {
                 SagaCases::compensationThrows,
                 SAGAS_OVERDUE,
                 SagaCases::nobodyRunsIt,
+                SAGA_VERSION_MISSING,
+                SagaCases::removedTooEarly,
                 WAITS_OVERDUE,
                 SagaCases::timeoutThrows);
     }
@@ -130,6 +133,15 @@ final class SagaCases {
             isBroken.set(false);
             request(tidings, SagaRequest.RETRY).apply();
         };
+    }
+
+    private static Remedy removedTooEarly(Ward ward) throws Exception {
+        var saga = show().sleep("rest", Duration.ofDays(1));
+        ward.start(builder -> builder.saga(saga));
+        ward.publish(new Wanted("Hamlet"));
+        Faces.patiently().until(() -> ward.tidings().sagas().find("show", "Hamlet") != null);
+        ward.restart(builder -> builder);
+        return () -> ward.restart(builder -> builder.saga(saga));
     }
 
     private static Remedy nobodyRunsIt(Ward ward) throws Exception {

@@ -14,6 +14,7 @@ final class SchemaChecks {
     private final Check inbox;
     private final Check unhandled;
     private final Check stuckSagas;
+    private final Check sagaVersions;
     private final Check overdue;
     private final Check pauses;
     private final Check projections;
@@ -27,6 +28,7 @@ final class SchemaChecks {
         this.inbox = new InboxPartitions(tables.store());
         this.unhandled = new UnhandledMessages(tables);
         this.stuckSagas = new StuckSagas(tables);
+        this.sagaVersions = new SagaVersionsInUse(tables.store());
         this.overdue = new OverdueWork(tables);
         this.pauses = new PausedQueues(tables);
         this.projections = new ProjectionProgress(tables);
@@ -47,6 +49,7 @@ final class SchemaChecks {
             case LANES_OWNERLESS -> List.of(lanes);
             case DEAD_LETTERS, RETRIES_STUCK -> List.of(unhandled);
             case SAGAS_STUCK -> List.of(stuckSagas);
+            case SAGA_VERSION_MISSING -> List.of(sagaVersions);
             case SAGAS_OVERDUE,
                     SCHEDULE_OVERDUE,
                     SAGAS_FAILING,
