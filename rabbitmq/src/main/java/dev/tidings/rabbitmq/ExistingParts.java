@@ -3,6 +3,7 @@ package dev.tidings.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.util.List;
@@ -144,7 +145,7 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
                 case AMQP.PRECONDITION_FAILED ->
                     "An ordered subscription needs a queue with x-single-active-consumer, or its instances would"
                             + " overtake each other. Give the subscription a new queue, which Tidings declares, or"
-                            + " remove its order";
+                            + " remove its order. " + QueueAdvice.toContinue(name);
                 default -> TopologyPart.super.remedy(code, mode);
             };
         }

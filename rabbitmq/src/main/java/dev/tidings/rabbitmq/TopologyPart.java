@@ -3,6 +3,7 @@ package dev.tidings.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.BuiltinExchangeType;
 import com.rabbitmq.client.Channel;
+import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -143,7 +144,7 @@ sealed interface TopologyPart
 
         @Override
         public String conflictRemedy() {
-            return useAsItIs("existing-queues", "existingQueues", this);
+            return useAsItIs("existing-queues", "existingQueues", this) + ". " + QueueAdvice.toContinue(name);
         }
 
         @Override

@@ -49,7 +49,7 @@ final class AbandonedQueues {
             throw new InvalidPropertyException(
                     "tidings.broker.postgres.url",
                     "names another database" + left,
-                    "Share this database instead. Or let these queues drain, and stop their consumers.");
+                    "Share this database instead. Or let these queues drain, and stop their consumers: see docs/guide/deploying.md.");
     }
 
     /** The id of a queue is random, so it shows whether two addresses lead to the same database. */

@@ -105,8 +105,9 @@ final class DeclaredSubscriptions {
         for (var known : eventClasses.resolve(List.of(type)).all()) {
             var other = handledBy.put(new QueueAndRecord(queue, known.javaClass()), handler);
             if (other != null)
-                throw new ConfigurationException(known.javaClass().getName() + " is handled twice on queue " + queue
-                        + ": by " + other + " and by " + handler + ". Remove one, or give it a queue of its own.");
+                throw new ConfigurationException(
+                        known.javaClass().getName() + " is handled twice on queue " + queue + ": by " + other
+                                + " and by " + handler + ". Remove one, or give the newer one a queue of its own.");
         }
     }
 

@@ -75,7 +75,10 @@ final class Broadcast implements FailureSink {
                     subscription.takesLists() ? "a handler that takes a list" : "batched",
                     "a batch needs the inbox. Remove one");
         if (!subscription.answers().isEmpty())
-            throw unfit(subscription, "answer", "every instance would reply. Give the command a queue of its own");
+            throw unfit(
+                    subscription,
+                    "answer",
+                    "every instance would reply. Keep the command on this queue, and give the broadcast another name");
         if (hasDelay(subscription.retryPolicy()))
             throw unfit(
                     subscription,

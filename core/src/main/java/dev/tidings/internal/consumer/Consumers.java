@@ -182,9 +182,10 @@ public final class Consumers {
             throw new ConfigurationException("Subscription " + subscription.queue()
                     + " is ordered, but this broker has no order between " + String.join(" and ", sources)
                     + ". If this queue or consumer group has been in use, keep its name, remove ordered, and set its concurrency to 1:"
-                    + " each key then stays in order within its topic, unless a message fails or an instance stops. A second subscription would skip or"
-                    + " repeat records, because it lacks the offsets. Only for a new queue, give the types one exchange, or"
-                    + " each exchange a subscription of its own.");
+                    + " each key then stays in order within its topic, unless a message fails or an instance stops. Once Tidings has run"
+                    + " with this queue, you can give each other exchange a new subscription with .formerly(\""
+                    + subscription.queue()
+                    + "\"), and order them all. Without that, a new subscription skips or repeats records.");
     }
 
     private static @Nullable PauseWatch watchOf(List<QueueConsumer> consumers, Parts parts) {

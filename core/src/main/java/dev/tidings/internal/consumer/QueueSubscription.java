@@ -24,6 +24,7 @@ import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.consumer.pipeline.PatternHandlings;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
@@ -106,7 +107,8 @@ public final class QueueSubscription implements Subscription {
     /** A batch may run a handler twice, so the application must ask for it. */
     void requireBatchesAreWanted() {
         if (settings.batch() == 0 && takesLists() && takesSingleMessages())
-            throw invalid("one handler takes a list, and another takes single messages. Give them a queue each. If all"
+            throw invalid("one handler takes a list, and another takes single messages. Give them a queue each. "
+                    + QueueAdvice.toContinue(queue()) + ". If all"
                     + " change only the database, you can call batched(…) last, or set the queue's property batched.");
     }
 

@@ -43,8 +43,9 @@ record Reach(
     /** @throws ConfigurationException if only one is a broadcast; the handlers of the other would lose their guarantee */
     Reach and(Reach other, String queue) {
         if (isBroadcast != other.isBroadcast)
-            throw new ConfigurationException("Subscription " + queue + ": only some of its handlers are a broadcast."
-                    + " Make all of them a broadcast, or give these a queue of their own.");
+            throw new ConfigurationException(
+                    "Subscription " + queue + ": only some of its handlers are a broadcast."
+                            + " Give the broadcast another name. The other handlers keep the queue, with its waiting messages.");
         return new Reach(
                 isBroadcast,
                 with(other.whenMissed),

@@ -91,7 +91,7 @@ final class Bank implements AfterEachCallback {
         return subscription;
     }
 
-    private void book(Message<?> message, Transaction tx) throws Exception {
+    void book(Message<?> message, Transaction tx) throws Exception {
         int number = message.data() instanceof Paid paid ? paid.number() : ((Refunded) message.data()).number();
         beforeBooking.on(message.withData(number), tx);
         try (var insert = tx.connection().createStatement()) {

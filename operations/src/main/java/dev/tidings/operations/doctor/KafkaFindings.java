@@ -115,7 +115,7 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
                         "queue " + watched.deadLetters(),
                         "has dead letters: " + count(),
                         "Read the topic " + queue.topic()
-                                + " with Kafka's tools: the headers say why. Fix the cause, and publish them again."
+                                + " with Kafka's tools: the headers say why. Fix the cause, and publish them again with their ids."
                                 + " Then delete them with kafka-delete-records.sh. See docs/operations/kafka.md.")
                 .saying("It has " + Sentences.count(queue.depth().waiting(), "dead letter") + "."));
     }

@@ -51,7 +51,7 @@ final class PostgresFindings {
                         "queue " + queue.name(),
                         "has dead letters: " + count(queue.depth()),
                         "Their properties in the table " + schema
-                                + ".message say why. Fix the cause, and publish them again."
+                                + ".message say why. Fix the cause, and publish them again with their ids."
                                 + " Then stop the subscriber, and delete them: " + drop(schema, queue.name()))
                 .saying("It has " + Sentences.count(queue.depth().ready(), "dead letter") + "."));
     }

@@ -1,6 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import com.rabbitmq.client.AMQP;
+import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.operations.doctor.QueueProbe.Answer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,7 +61,8 @@ final class QueueTopology implements Check {
                         "queue " + name,
                         "has other arguments than Tidings needs: " + refused.text(),
                         "If its service uses it as it is (tidings.broker.existing-queues), add --existing-queue " + name
-                                + ". Otherwise set that property, or give the subscription a new queue.")
+                                + ". Otherwise set that property, or give the subscription a new queue. "
+                                + QueueAdvice.toContinue(name) + ".")
                 : Finding.warning(
                         "queue-refused",
                         "queue " + name,

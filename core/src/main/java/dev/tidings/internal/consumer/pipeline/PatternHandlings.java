@@ -28,7 +28,7 @@ public final class PatternHandlings {
         for (var known : byPattern.keySet())
             if (known.overlaps(pattern))
                 throw new ConfigurationException("Subscription " + queue + ": a message can match both " + known
-                        + " and " + pattern + ". Use one pattern, or give one a queue of its own.");
+                        + " and " + pattern + ". Use one pattern, or give the newer one a queue of its own.");
         var more = new TreeMap<>(byPattern);
         more.put(pattern, handling);
         return new PatternHandlings(more);
