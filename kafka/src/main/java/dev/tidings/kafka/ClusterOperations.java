@@ -123,7 +123,7 @@ final class ClusterOperations implements KafkaOperations {
     @Override
     public QueueAdmin queueAdmin() {
         cluster.state().started();
-        return afterRefresh(() -> new KafkaQueueAdmin(cluster, lags, new Supervisor(cluster)));
+        return afterRefresh(() -> new KafkaQueueAdmin(cluster, new Supervisor(cluster)));
     }
 
     /** A member that still needs a binding would skip records until its instance has declared the binding again. */
