@@ -54,6 +54,17 @@ final class KafkaQueueAdmin implements QueueAdmin {
         }
     }
 
+    /** The registry lacks the groups of other programs. */
+    @Override
+    public boolean isInUse(String queue) {
+        try {
+            return QueueAdmin.super.isInUse(queue)
+                    || (!registry.hasQueue(queue) && !cluster.committed(queue).isEmpty());
+        } catch (KafkaException e) {
+            throw failure("read the group " + queue, "Read on the group " + queue, e);
+        }
+    }
+
     @Override
     public boolean movesBacklog() {
         return true;

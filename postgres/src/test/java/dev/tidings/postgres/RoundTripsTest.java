@@ -120,6 +120,7 @@ class RoundTripsTest {
         var store = PostgresStore.of(pool, world.schema());
         var withoutPast = new ForwardingStore(store) {
             @Override
+            @SuppressWarnings("UnnecessaryMethodReference") // it hides the other interfaces
             public ServiceRecords serviceRecords() {
                 return store.serviceRecords()::record;
             }

@@ -30,6 +30,13 @@ final class ChangeTexts {
                 + " handler from one, deploy, and run " + TOOL + "unbind with its name.";
     }
 
+    static String unrecorded(String former) {
+        return "A subscription has " + formerly(former)
+                + ". The broker has that queue, but this store has never recorded it,"
+                + " so its work cannot move. First deploy a version with all its handlers on " + former
+                + ". If it belongs to another service or to a deleted database, remove formerly.";
+    }
+
     static String rename(Differences.Rename rename) {
         var queue = rename.route().queue();
         var former = rename.former().route().queue();

@@ -158,6 +158,8 @@ public final class ChangeWatch implements Chore {
             if (troubles.isAtWork(rename.former(), differences))
                 throw new ConfigurationException(ChangeTexts.rename(rename));
         }
+        if (!differences.unrecorded().isEmpty()) connect.run();
+        differences.unrecorded().forEach(queues::requireUnused);
         if (!differences.leaving().isEmpty()) queues.admin();
         var before = differences.past().transport();
         if (!before.isEmpty() && !before.equals(own.declared().transport()))

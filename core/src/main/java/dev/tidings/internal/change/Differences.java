@@ -24,7 +24,7 @@ final class Differences {
     private final Set<Route> inherited;
 
     /**
-     * A route that seems to have changed its queue without {@code formerly}.
+     * A route that seems to have changed its queue without saying so.
      *
      * @param isCertain whether the file that spelled the former name has been edited
      */
@@ -152,6 +152,16 @@ final class Differences {
                     return Optional.of(ChangeTexts.twoFormers(pair.own(), old, other.old()));
         }
         return Optional.empty();
+    }
+
+    /** Returns the former queues that a new queue names, and that the store has never recorded. */
+    Set<String> unrecorded() {
+        var known = past.queues().all();
+        return declared.routes().stream()
+                .filter(each -> !known.contains(each.queue()))
+                .flatMap(each -> declared.queueOf(each).formerQueues().stream())
+                .filter(former -> !known.contains(former))
+                .collect(toSet());
     }
 
     List<Rename> renames() {

@@ -48,6 +48,28 @@ final class FormerQueues {
         return Objects.requireNonNullElse(admin().depthOf(queue), new QueueDepth(0, 0));
     }
 
+    /**
+     * Checks a former queue that the store does not know. That is usual in a new environment.
+     *
+     * @throws ConfigurationException if it has work, which nothing would continue
+     */
+    void requireUnused(String queue) {
+        var admin = broker.adapterPort(QueueAdmin.class);
+        try {
+            if (admin == null || !admin.isInUse(queue)) {
+                log.info("nothing to continue, formerly={}; this store has not recorded the queue", queue);
+                return;
+            }
+        } catch (TidingsException e) {
+            log.warn(
+                    "nothing is continued, formerly={}; this store has not recorded the queue. {}",
+                    queue,
+                    e.getMessage());
+            return;
+        }
+        throw new ConfigurationException(ChangeTexts.unrecorded(queue));
+    }
+
     /** Returns false if the broker does not tell. Other parts report its outage. */
     boolean hasMessages(String queue) {
         long now = environment.nanoTime();

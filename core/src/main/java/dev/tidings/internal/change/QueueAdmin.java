@@ -19,6 +19,12 @@ public interface QueueAdmin {
     @Nullable
     QueueDepth depthOf(String queue);
 
+    /** Returns whether a queue has work or consumers, also one that only another program knows. */
+    default boolean isInUse(String queue) {
+        var depth = depthOf(queue);
+        return depth != null && (depth.waiting() > 0 || depth.consumers() > 0);
+    }
+
     /** Returns whether queues are positions in a shared log, so that waiting messages come and go with their binding. */
     boolean movesBacklog();
 

@@ -1,6 +1,7 @@
 package dev.tidings.e2e.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
@@ -165,6 +166,24 @@ abstract class MoveCases {
         publishUntilMoved();
 
         bank.awaitEachOnceInOrder(10);
+    }
+
+    @Test
+    @Tag("release-large")
+    void a_former_queue_that_the_store_does_not_know_is_refused_until_it_has_been_deployed() {
+        try (var withoutStore = bank.builder()
+                .source("urn:test:bank")
+                .subscribe(bank.on("a", Paid.class, Refunded.class))
+                .build()) {
+            withoutStore.start();
+        }
+        bank.publish(20);
+
+        assertThatThrownBy(() -> bank.start(renamed)).hasMessageContaining("First deploy a version");
+
+        bank.start(bank.on("a", Paid.class, Refunded.class)).close();
+        bank.start(renamed);
+        bank.awaitEachOnce();
     }
 
     @Test
