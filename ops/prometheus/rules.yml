@@ -66,7 +66,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: nobody consumes {{ $labels.messaging_destination_name }} any more"
-          action: "Start an instance, or read the log of one that runs. If the subscription was removed on purpose, delete its queue and silence this alert for a day."
+          action: "Start an instance, or read the log of one that runs. If the subscription was renamed with formerly, or removed on purpose, run ./tidings queues remove and silence this alert for a day."
       - alert: TidingsMessagesHeld
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="rows-held"})
         for: 1m
@@ -130,6 +130,20 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} is still paused"
           action: "Run ./tidings subscriptions list. Resume the queue when the reason is gone."
+      - alert: TidingsQueueMoving
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="queue-moving"})
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} still waits for its move"
+          action: "Run ./tidings doctor. Finish or undo the deployment."
+      - alert: TidingsLeftOver
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code=~"queue-renamed|queue-left|binding-left"})
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} has leftovers of an earlier version"
+          action: "Run ./tidings doctor, and ./tidings queues list."
       - alert: TidingsProjectionParked
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="projection-parked"})
         for: 2m

@@ -12,7 +12,7 @@
     title = focus == null ? "Flow" : "Flow of " + focus,
     lead = focus == null ? "Who publishes what to whom, and where it piles up." : "Its own queues, and the queues that get its messages.",
     parent = focus == null ? "" : "All services", parentHref = "flow",
-    actions = @`@template.sample.age(view = view, sample = sample)`)
+    actions = @`@template.sample.age(view = view, sample = sample)<a class="button" href="${view.link("flow/leftovers", "service", focus)}">Leftovers</a>`)
   @template.ui.outages(outages = sample.outages())
   @if(focus != null && model.publishers().isEmpty())
     @template.sample.nothing(sample = sample, title = "No service " + focus, content = @`No database that answers has this service. <a href="flow">See all services.</a>`)

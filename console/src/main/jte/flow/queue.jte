@@ -63,7 +63,7 @@
     `)
     @if(view.mayOperate() && model.mayBeGone())
       <div id="gone" class="row">
-        <span class="muted">Does the service no longer use this queue?</span>
+        <span class="muted">Does the service no longer use this queue? <a href="${view.link("flow/leftovers", "service", service)}">Remove it as a leftover.</a></span>
         @template.ui.confirm(view = view, id = "retire", action = "contracts/retire", button = "Retire it", submit = "Retire", style = "small", title = "Retire " + name + "?", content = @`<p>This deletes the service's records and announcements of the queue. It deletes no message. The queue keeps filling until you delete it on the broker, and the console no longer watches it. A service that still uses it records it again within a minute.</p>${fields}`)
       </div>
     @endif

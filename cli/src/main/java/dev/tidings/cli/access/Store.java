@@ -165,7 +165,7 @@ public final class Store {
                     .map(name -> new Service(name, database, name))
                     .toList();
             var whole = all.stream()
-                    .filter(service -> service.store().missingTables().isEmpty())
+                    .filter(service -> OldTables.areUsable(service.store()))
                     .toList();
             if (whole.isEmpty()) return lacksAll(address, stores(all));
             leaveOut(all, whole);
@@ -193,7 +193,7 @@ public final class Store {
             throws SQLException, InterruptedException {
         var service = new Service(name, database, name);
         var missing = service.store().missingTables();
-        return missing.isEmpty()
+        return missing.isEmpty() || OldTables.lackOnlyChanges(service.store())
                 ? run(all -> work.on(List.of(service)), List.of(service.store()))
                 : lacks(service.store(), missing, database, address);
     }
@@ -219,7 +219,7 @@ public final class Store {
                     .map(name -> new Service(name, database, name))
                     .toList();
             var whole = all.stream()
-                    .filter(service -> service.store().missingTables().isEmpty())
+                    .filter(service -> OldTables.areUsable(service.store()))
                     .toList();
             if (!whole.isEmpty()) {
                 leaveOut(all, whole);

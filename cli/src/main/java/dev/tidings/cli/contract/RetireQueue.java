@@ -48,6 +48,9 @@ final class RetireQueue implements Callable<Integer> {
         for (var service : services) known |= retirement.in(service, store.who(), "");
         if (known) store.print("Retired: " + queue + ".");
         else store.complain("There are no announcements for " + queue + ".");
+        if (known && !earlierRelease)
+            store.print("If the broker still has the queue, it keeps filling until you run "
+                    + store.command("queues remove " + queue));
         return known ? Exit.DONE : Exit.NOT_SO;
     }
 }

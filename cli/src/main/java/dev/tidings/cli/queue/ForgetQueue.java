@@ -7,6 +7,7 @@ import dev.tidings.operations.text.Sentences;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -41,13 +42,17 @@ final class ForgetQueue extends QueueChange {
     /** Leaves the records of the service that keeps the queue. */
     @Override
     List<Leftovers> choose(List<Leftovers> owners) throws SQLException {
-        var former = new ArrayList<Leftovers>();
+        var former = without(owners, RecordedQueue::isWanted);
+        if (!former.isEmpty()) return former;
+        var stopped = without(owners, RecordedQueue::isDeclared);
+        if (stopped.size() == 1) return stopped;
+        throw store.wrong("The services of several schemas want this queue. Choose one with --schema.");
+    }
+
+    private List<Leftovers> without(List<Leftovers> owners, Predicate<RecordedQueue> keeps) throws SQLException {
+        var others = new ArrayList<Leftovers>();
         for (var each : owners)
-            if (RecordedQueue.named(each.service(), queue)
-                    .filter(RecordedQueue::isWanted)
-                    .isEmpty()) former.add(each);
-        if (former.isEmpty())
-            throw store.wrong("The services of several schemas want this queue. Choose one with --schema.");
-        return former;
+            if (RecordedQueue.named(each.service(), queue).filter(keeps).isEmpty()) others.add(each);
+        return others;
     }
 }

@@ -82,7 +82,7 @@ public final class ContractRoutes {
                 .requiredField("queue", "string", "The name of the queue.")
                 .field("earlierRelease", "boolean", "Delete only the announcements of Tidings preview 2.")
                 .why()
-                .refuses(409, "The service has no records of the queue.")
+                .refuses(409, "The service has no records of the queue, or still needs them.")
                 .returns("{\"queue\": \"mails.queue\", \"retired\": true}");
     }
 

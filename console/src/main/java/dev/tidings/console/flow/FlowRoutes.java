@@ -10,11 +10,9 @@ import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.Response;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Routes;
-import dev.tidings.operations.doctor.WatchedQueue;
 import dev.tidings.operations.flow.FlowJson;
 import dev.tidings.operations.sample.Sample;
 import dev.tidings.operations.subscription.Subscriptions;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 
 /** The addresses of the page Flow. */
@@ -108,10 +106,7 @@ public final class FlowRoutes {
     }
 
     private static void pause(Call call) throws SQLException {
-        var queue = call.text("queue");
-        if (queue.getBytes(StandardCharsets.UTF_8).length > WatchedQueue.LONGEST)
-            throw Refusal.badRequest(
-                    "The name of a queue has at most " + WatchedQueue.LONGEST + " bytes.", "Correct it.");
+        var queue = LeftoverRoutes.queue(call);
         if (call.why().isEmpty())
             throw Refusal.badRequest("A pause needs a reason.", "Say why, for the next person on call.");
         if (!new Subscriptions(call.service()).pause(queue, call.user().name(), call.why()))

@@ -59,6 +59,7 @@ public record Remedy(@Nullable String href, String label, String advice) {
     private static String destination(String page) {
         return switch (page.split("\\?", 2)[0]) {
             case "flow" -> "See the flow";
+            case "flow/leftovers" -> "See the leftovers";
             case "flow/queue" -> "Open the queue";
             case "failed/retries" -> "See the retries";
             case "failed/scheduled" -> "See the schedule";

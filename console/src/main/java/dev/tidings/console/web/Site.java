@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.TidingsException;
 import dev.tidings.operations.access.DatabaseReason;
+import dev.tidings.operations.queue.QueueRefusal;
 import dev.tidings.operations.services.Outage;
 import dev.tidings.operations.services.OutageException;
 import java.io.IOException;
@@ -72,6 +73,11 @@ public final class Site {
             return finish(request, dispatch(request));
         } catch (Refusal e) {
             return refuse(request, e);
+        } catch (QueueRefusal e) {
+            return refuse(
+                    request,
+                    Refusal.conflict(
+                            e.text(), e.needsConsent() ? "To give them up, choose discard, and say why." : ""));
         } catch (OutageException e) {
             return refuse(request, unavailable(e.outage()));
         } catch (SQLException e) {

@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 public enum Page {
     FLOW,
     QUEUE,
+    LEFTOVERS,
     /** The page of the queue, the projection or the recurring message that a handler belongs to. */
     HANDLER,
     DEAD_LETTERS,
@@ -27,6 +28,7 @@ public enum Page {
         return switch (this) {
             case FLOW -> "flow";
             case QUEUE -> service.isEmpty() ? "flow" : with(with("flow/queue", "service", service), "queue", name);
+            case LEFTOVERS -> with("flow/leftovers", "service", service);
             case HANDLER -> ofHandler(service, name);
             case DEAD_LETTERS -> with(with("failed", "service", service), "queue", name);
             case RETRIES -> with(with("failed/retries", "service", service), "queue", name);

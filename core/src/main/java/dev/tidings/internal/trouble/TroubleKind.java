@@ -96,8 +96,8 @@ public enum TroubleKind {
     TICK_FAILS(WARNING, INSTANCE, "A recurring message fails", faces("failingTicks", "TickFails", Page.SCHEDULED)),
     QUEUE_MOVING(WARNING, INSTANCE, "Work moves between queues", faces("movingQueues", "QueueMoving", Page.QUEUE)),
     QUEUE_RENAMED(WARNING, INSTANCE, "A queue seems renamed", faces("renamedQueues", "LeftOver", Page.QUEUE)),
-    QUEUE_LEFT(WARNING, INSTANCE, "A queue is left over", faces("leftQueues", "LeftOver", Page.QUEUE)),
-    BINDING_LEFT(WARNING, INSTANCE, "A binding is left over", faces("leftBindings", "LeftOver", Page.QUEUE)),
+    QUEUE_LEFT(WARNING, INSTANCE, "A queue is left over", faces("leftQueues", "LeftOver", Page.LEFTOVERS)),
+    BINDING_LEFT(WARNING, INSTANCE, "A binding is left over", faces("leftBindings", "LeftOver", Page.LEFTOVERS)),
     BROKER_REFUSES(ERROR, INSTANCE, "The broker refuses a service", faces("conditions", "BrokerRefuses", Page.FLOW)),
     BROKER_BLOCKED(ERROR, INSTANCE, "The broker takes no messages", faces("reason", "BrokerBlocked", Page.FLOW)),
     BROKER_DISCONNECTED(

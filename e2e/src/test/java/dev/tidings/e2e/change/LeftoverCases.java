@@ -24,8 +24,10 @@ abstract class LeftoverCases {
     final Bank bank;
 
     private final Leftovers leftovers;
+    private final Transport transport;
 
     LeftoverCases(Transport transport) {
+        this.transport = transport;
         bank = new Bank(transport);
         leftovers = new Leftovers(
                 new Service(bank.name, bank.pool, bank.name),
@@ -62,13 +64,14 @@ abstract class LeftoverCases {
     @Test
     void a_queue_with_messages_is_removed_only_with_consent() throws Exception {
         var queue = bank.queue("refunds");
+        int waiting = transport == Transport.KAFKA ? 10 : 5; // Kafka counts all unread records of the topic
         bank.start(bank.on("payments", Paid.class), bank.on("refunds", Refunded.class))
                 .close();
         bank.start(bank.on("payments", Paid.class));
         bank.publish(10);
         await().untilAsserted(() ->
-                assertThat(leftovers.list().getFirst().broker()).isEqualTo(new Leftover.OnBroker(5, 0, 0, null)));
-        assertThatThrownBy(() -> leftovers.remove(queue, ASKS)).hasMessageContaining("5 on the broker");
+                assertThat(leftovers.list().getFirst().broker()).isEqualTo(new Leftover.OnBroker(waiting, 0, 0, null)));
+        assertThatThrownBy(() -> leftovers.remove(queue, ASKS)).hasMessageContaining(waiting + " on the broker");
 
         leftovers.remove(queue, DISCARDS);
 

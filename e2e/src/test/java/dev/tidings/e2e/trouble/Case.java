@@ -18,6 +18,7 @@ interface Case {
         var all = new EnumMap<TroubleKind, Case>(TroubleKind.class);
         all.putAll(OutboxCases.all());
         all.putAll(QueueCases.all());
+        all.putAll(LeftoverCases.all());
         all.putAll(SagaCases.all());
         all.putAll(ProjectionCases.all());
         all.putAll(ServerCases.all());

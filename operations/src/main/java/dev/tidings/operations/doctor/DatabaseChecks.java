@@ -2,8 +2,11 @@ package dev.tidings.operations.doctor;
 
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.access.OldTables;
+import dev.tidings.operations.subscription.RecordedQueue;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +22,7 @@ final class DatabaseChecks {
     private final Duration maxAge;
     private final Tables.Bounds bounds;
     private final Map<String, String> consumed = new LinkedHashMap<>();
+    private final Map<String, WatchedQueue.Use> uses = new HashMap<>();
     private final SharedQueues sharedQueues = new SharedQueues();
 
     DatabaseChecks(Examination examination, Duration maxAge, Tables.Bounds bounds) {
@@ -40,8 +44,19 @@ final class DatabaseChecks {
 
     private void lookAt(Service service, List<String> there, Examination ofService) {
         var store = service.store();
-        if (!ofService.run(new SchemaTables(store, there)).isEmpty()) return;
+        if (!ofService.run(new SchemaTables(store, there)).isEmpty()
+                && !ofService.ask("schema " + store.schema(), () -> OldTables.lackOnlyChanges(store), false)) return;
         ofService.run(new SchemaChecks(new Tables(service, bounds), maxAge).all());
+        List<RecordedQueue> recorded = ofService.ask(
+                "queues of " + store.schema(),
+                () -> RecordedQueue.isReadable(service) ? RecordedQueue.all(service) : List.of(),
+                List.of());
+        boolean hasMover = recorded.stream().anyMatch(each -> each.isMoving() && each.isDeclared());
+        for (var each : recorded)
+            uses.merge(
+                    each.name(),
+                    WatchedQueue.Use.of(each, hasMover),
+                    (one, other) -> one.compareTo(other) < 0 ? one : other);
         for (var queue : ofService.ask("inbox of " + store.schema(), store::consumers, Set.<String>of())) {
             consumed.putIfAbsent(queue, service.name());
             sharedQueues.consumed(queue, service);
@@ -75,7 +90,8 @@ final class DatabaseChecks {
                         given.contains(name),
                         consumed.getOrDefault(name, ""),
                         paused.contains(name),
-                        late.contains(name)))
+                        late.contains(name),
+                        uses.getOrDefault(name, WatchedQueue.Use.UNRECORDED)))
                 .toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.Sentences;
+import dev.tidings.operations.text.Tool;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,11 @@ final class InstanceFindings {
                         "recurring message " + trouble.name() + " is not published: " + trouble.reason(),
                         "Remove the cause; this instance's log has the stack. After ten attempts, restart the instance before"
                                 + " the next tick is due.");
+            case QUEUE_MOVING ->
+                new Words(!trouble.name().isEmpty(), "it waits until its work has moved", withOwnCommand(trouble));
+            case QUEUE_RENAMED -> new Words(true, "it seems to replace another queue", withOwnCommand(trouble));
+            case QUEUE_LEFT -> new Words(true, "it is left over, and holds messages", withOwnCommand(trouble));
+            case BINDING_LEFT -> new Words(true, "it has a binding without a handler", withOwnCommand(trouble));
             case BROKER_REFUSES ->
                 new Words(
                         false,
@@ -89,6 +95,11 @@ final class InstanceFindings {
                         "Start the broker. If it runs, check the service's address, its user and the network.");
             default -> null;
         };
+    }
+
+    /** Returns a reason that contains the remedy. An instance cannot know how the operator starts the tool. */
+    private static String withOwnCommand(Trouble trouble) {
+        return trouble.reason().replace("./tidings ", Tool.COMMAND + " ");
     }
 
     /** Reports the note of a newer release. */

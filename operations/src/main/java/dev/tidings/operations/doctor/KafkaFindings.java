@@ -64,15 +64,18 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
                         "topic-missing",
                         about(),
                         "its topic " + topic + " does not exist",
-                        "Create the topic. If no service needs it any more, remove each binding: " + VERB + "unbind "
-                                + watched.name() + " " + topic + " PATTERN"));
+                        "Create the topic. If no service needs it any more, remove each binding: "
+                                + (watched.use() == WatchedQueue.Use.UNRECORDED
+                                        ? VERB + "unbind " + watched.name() + " " + topic + " PATTERN"
+                                        : Tool.COMMAND + " queues unbind " + watched.name())));
         }
         return findings;
     }
 
     private List<Finding> ofMembers() {
         int members = queue.depth().consumers();
-        if (members == 0 && !watched.isPaused()) return List.of(unconsumed());
+        if (members == 0 && !watched.isPaused())
+            return List.of(watched.idleOnPurpose(queue.depth().waiting()).orElseGet(this::unconsumed));
         var note = Finding.note(
                 TroubleKind.QUEUE_UNCONSUMED.code(),
                 about(),
@@ -92,7 +95,7 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
                         "its group has no members; unread records: " + count() + bindings(),
                         "Start the service that subscribes. It does not consume during a pause, or while its circuit breaker is"
                                 + " open or its database is down. "
-                                + watched.unlessOfSaga("If no service needs the queue any more, run: " + VERB
+                                + watched.howToEnd("If no service needs the queue any more, run: " + VERB
                                         + "remove-queue " + watched.name()))
                 .saying("Its consumer group has no members, and " + Sentences.count(unread, "unread record") + ".");
         return unread == 0 ? finding.asWarning() : finding;

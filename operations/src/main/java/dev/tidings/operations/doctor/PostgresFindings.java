@@ -15,7 +15,8 @@ final class PostgresFindings {
 
     static List<Finding> ofQueue(String schema, QueueSchema.Queue queue, WatchedQueue watched) {
         var depth = queue.depth();
-        if (depth.consumers() == 0 && !watched.isPaused()) return List.of(unconsumed(schema, queue, watched));
+        if (depth.consumers() == 0 && !watched.isPaused())
+            return List.of(watched.idleOnPurpose(depth.ready()).orElseGet(() -> unconsumed(schema, queue, watched)));
         var note = Finding.note(
                 TroubleKind.QUEUE_UNCONSUMED.code(),
                 "queue " + queue.name(),
@@ -36,7 +37,7 @@ final class PostgresFindings {
                                 + (queue.bindings().isEmpty() ? "" : "; bound to " + queue.bindings()),
                         "Start the service that subscribes. It does not consume during a pause, or while its circuit breaker is"
                                 + " open or its database is down. "
-                                + watched.unlessOfSaga(
+                                + watched.howToEnd(
                                         "If no service needs the queue any more, delete it with its messages: "
                                                 + drop(schema, queue.name())))
                 .saying(QueueConsumers.withoutConsumer(queue.depth().ready()));

@@ -30,8 +30,11 @@ final class QueueConsumers implements Check {
         if (there.consumers() > 0)
             return List.of(Finding.note(
                     CODE, about(), "ready messages: " + there.ready() + ", consumers: " + there.consumers()));
+        var note = queue.idleOnPurpose(there.ready());
+        if (note.isPresent()) return List.of(note.get());
         var remedy = "Start the service that subscribes. If it runs, see its log and health."
-                + " It does not consume while its circuit breaker is open or its database is down.";
+                + " It does not consume while its circuit breaker is open or its database is down."
+                + (" " + queue.howToEnd("")).stripTrailing();
         return List.of(
                 there.ready() > 0
                         ? unconsumed("no consumer; waiting messages: " + there.ready(), remedy)

@@ -34,10 +34,11 @@ final class QueueTopology implements Check {
         for (var name : List.of(queue.name(), queue.deadLetters()))
             switch (existing.contains(name) ? probe.ask(name) : probe.declareAgain(name)) {
                 case Answer.There there -> {}
-                case Answer.NotThere missing -> found.add(missing(name, missing.text()));
+                case Answer.NotThere missing ->
+                    found.add(queue.missingOnPurpose().orElseGet(() -> missing(name, missing.text())));
                 case Answer.Refused refused -> found.add(refused(name, refused));
             }
-        return found;
+        return found.stream().distinct().toList();
     }
 
     private Finding missing(String name, String text) {
@@ -54,7 +55,7 @@ final class QueueTopology implements Check {
                         start + queue.howToRetire());
     }
 
-    private static Finding refused(String name, Answer.Refused refused) {
+    private Finding refused(String name, Answer.Refused refused) {
         return refused.code() == AMQP.PRECONDITION_FAILED
                 ? Finding.error(
                         "queue-differs",
@@ -62,7 +63,7 @@ final class QueueTopology implements Check {
                         "has other arguments than Tidings needs: " + refused.text(),
                         "If its service uses it as it is (tidings.broker.existing-queues), add --existing-queue " + name
                                 + ". Otherwise set that property, or give the subscription a new queue. "
-                                + QueueAdvice.toContinue(name) + ".")
+                                + QueueAdvice.toContinue(queue.name()) + ".")
                 : Finding.warning(
                         "queue-refused",
                         "queue " + name,

@@ -21,15 +21,22 @@ final class ServiceHealth implements Check {
     /** The service works, but a person should look. */
     private static final String ATTENTION = "ATTENTION";
 
-    /** Details with their own findings. */
+    /** Their details have a reason for each name. */
+    private static final List<TroubleKind> WITH_REASONS = List.of(
+            TroubleKind.TICK_FAILS,
+            TroubleKind.QUEUE_SHARED,
+            TroubleKind.QUEUE_MOVING,
+            TroubleKind.QUEUE_RENAMED,
+            TroubleKind.QUEUE_LEFT,
+            TroubleKind.BINDING_LEFT);
+
+    /** Other details with their own findings. */
     private static final Set<String> EXPECTED = Set.of(
             "broker",
             TroubleKind.BROKER_DISCONNECTED.healthKey(),
             TroubleKind.BROKER_REFUSES.healthKey(),
             TroubleKind.CIRCUIT_BREAKER_OPEN.healthKey(),
-            TroubleKind.QUEUE_SHARED.healthKey(),
-            TroubleKind.HANDLERS_STUCK.healthKey(),
-            TroubleKind.TICK_FAILS.healthKey());
+            TroubleKind.HANDLERS_STUCK.healthKey());
 
     private final HttpEndpoint address;
 
@@ -77,14 +84,16 @@ final class ServiceHealth implements Check {
                 tidings.path("status").asString(), details.path("reason").asString("")));
         details.properties().stream()
                 .filter(each -> !EXPECTED.contains(each.getKey()))
+                .filter(each ->
+                        WITH_REASONS.stream().noneMatch(kind -> kind.healthKey().equals(each.getKey())))
                 .forEach(each -> findings.add(attention(each.getKey(), each.getValue())));
-        for (var each : details.path(TroubleKind.QUEUE_SHARED.healthKey()).properties())
-            findings.add(of(TroubleKind.QUEUE_SHARED.at(each.getKey(), 1, text(each.getValue()))));
+
         for (var each : details.path(TroubleKind.HANDLERS_STUCK.healthKey()).properties())
             findings.add(of(
                     TroubleKind.HANDLERS_STUCK.at(each.getKey(), each.getValue().asLong(1), "")));
-        for (var each : details.path(TroubleKind.TICK_FAILS.healthKey()).properties())
-            findings.add(of(TroubleKind.TICK_FAILS.at(each.getKey(), 1, text(each.getValue()))));
+        for (var kind : WITH_REASONS)
+            for (var each : details.path(kind.healthKey()).properties())
+                findings.add(of(kind.at(each.getKey(), 1, text(each.getValue()))));
         for (var each :
                 details.path(TroubleKind.CIRCUIT_BREAKER_OPEN.healthKey()).properties())
             if (!text(each.getValue()).equals("CLOSED"))

@@ -13,7 +13,8 @@ public final class QueueRefusal extends RuntimeException {
         this.needsConsent = needsConsent;
     }
 
-    static QueueRefusal of(String queue, String predicate) {
+    /** @param predicate the text after the name of the queue */
+    public static QueueRefusal of(String queue, String predicate) {
         return new QueueRefusal("The queue " + queue + " " + predicate, false);
     }
 

@@ -1,6 +1,7 @@
 package dev.tidings.operations.subscription;
 
 import dev.tidings.internal.change.Route;
+import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -83,6 +84,10 @@ public record RecordedQueue(
     }
 
     public static List<RecordedQueue> all(Service service) throws SQLException {
+        return ByIndex.read(service, RecordedQueue::read);
+    }
+
+    private static List<RecordedQueue> read(Service service) throws SQLException {
         return service.query(
                 ALL,
                 row -> new RecordedQueue(
