@@ -1,16 +1,19 @@
 package dev.tidings.e2e.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.EventClass;
 import dev.tidings.Tidings;
 import dev.tidings.operations.Service;
+import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.doctor.Doctor;
 import dev.tidings.operations.doctor.Finding;
+import dev.tidings.operations.queue.Leftovers;
+import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,8 +44,16 @@ class WithdrawnSagaTest {
 
         @Test
         @Tag("release-large")
-        void the_manual_deletes_only_the_sagas_of_the_withdrawn_version() throws IOException {
+        void the_manual_deletes_only_the_sagas_of_the_withdrawn_version() throws Exception {
             var old = withdraw();
+            var leftovers = new Leftovers(
+                    new Service(bank.name, bank.pool, bank.name),
+                    QueueAccess.of(new EnvironmentVariables(Transport.POSTGRES.variables())));
+            var consent = new Leftovers.Consent("ada", "version 2 is given up", true);
+            var events = "saga." + sagaName() + ".events";
+            var replies = "saga." + sagaName() + ".2.replies";
+            assertThatThrownBy(() -> leftovers.remove(replies, consent)).hasMessageContaining("open sagas");
+            assertThatThrownBy(() -> leftovers.unbind(events, null, consent)).hasMessageContaining("open sagas");
             var page = Files.readString(Path.of("../docs/operations/cleanup.md"));
             int from = page.indexOf("with gone as", page.indexOf("## Remove a saga"));
 
@@ -50,7 +61,10 @@ class WithdrawnSagaTest {
                     .replace("tidings.", "{schema}.")
                     .replace("NAME", sagaName())
                     .replace("VERSION", "2"));
+            leftovers.remove(replies, consent);
+            leftovers.unbind(events, null, consent);
 
+            assertThat(leftovers.list()).isEmpty();
             assertThat(bank.count("saga")).isEqualTo(20);
             grantAllOfVersion1(old);
         }
