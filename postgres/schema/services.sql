@@ -381,7 +381,9 @@ as $$
 $$;
 
 -- Returns the stored messages that came by a binding, unless another binding of the queue has a handler for them.
-create function service_strays(of_queue text, of_type text, of_exchange text, of_key text)
+-- The bindings that are going with it do not count.
+create function service_strays(of_queue text, of_type text, of_exchange text, of_key text,
+        going text[] DEFAULT '{}'::text[])
     returns SETOF bigint
     language sql stable
     set search_path = tidings set jit = off
@@ -392,6 +394,7 @@ as $$
             or (u.exchange = of_exchange and u.reason = 'unknown-type' and (of_type = '' or u.routing_key = of_key)))
        and not exists (select from service_binding b
                         where b.queue = of_queue and (b.type, b.exchange, b.routing_key) <> (of_type, of_exchange, of_key)
+                          and concat_ws(' ', b.queue, b.type, b.exchange, b.routing_key) <> all(going)
                           and (b.type = u.type
                                or (b.type = '' and b.exchange = u.exchange and u.reason is distinct from 'unknown-type')))
 $$;

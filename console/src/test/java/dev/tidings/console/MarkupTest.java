@@ -31,6 +31,9 @@ class MarkupTest {
     @BeforeAll
     static void fill(TestConsole console) {
         MarkedRows.fill(console.database());
+        console.database().execute("""
+            insert into orders.service_queue
+            select source, queue || '.left', null, true, seen_at - interval '1 day' from orders.service_queue""");
     }
 
     @Test

@@ -232,6 +232,27 @@ class ShopInChromiumTest {
     }
 
     @Test
+    void leftovers_are_removed(TestConsole console) {
+        console.database().execute("""
+            insert into inventory_service.service_queue values ('urn:left', 'a.foreign', null, true, now() - interval '1 day'),
+                ('urn:left', 'a.gone', null, true, now() - interval '1 day'), ('urn:left', 'a.kept', null, true, now());
+            insert into inventory_service.service_binding values ('urn:left', 'a.kept', 'new', '', '', now()),
+                ('urn:left', 'a.kept', 'old', '', '', now() - interval '1 day')""");
+        var page = "flow/leftovers?service=inventory_service";
+
+        person.open(page)
+                .check("leftovers")
+                .confirm("forget", "[data-opens=leftover-1-forget]", "not ours")
+                .sees("Forgot the queue");
+        person.open(page)
+                .confirm("remove", "[data-opens=leftover-1-end]", "replaced")
+                .sees("Removed: a.gone");
+        person.open(page)
+                .confirm("unbind", "[data-opens=leftover-1-end]", "obsolete")
+                .sees("Unbound from a.kept");
+    }
+
+    @Test
     void a_queue_is_paused_resumed_and_retired(TestConsole console) {
         new Rows(console, "inventory_service").consumes("inventory.former.queue", "order.placed");
 

@@ -94,6 +94,9 @@ public record WatchedQueue(
     }
 
     String howToRetire() {
+        if (use == Use.UNRECORDED)
+            return "If no service uses the queue any more, delete its row from the table inbox_consumer with: "
+                    + removal();
         return "If no service uses the queue any more, run: " + removal();
     }
 }

@@ -26,7 +26,10 @@ public record RecordedQueue(
         List<Route> kept,
         List<Route> left) {
 
-    /** A route is about to be inherited if an instance holds back another queue for the same type. */
+    /**
+     * A route is about to be inherited if an instance holds back another queue for the same type. A saga may have a queue
+     * without routes, which is wanted if the last instance of a stopped service had it.
+     */
     private static final String ALL = """
         with running as materialized (select * from {schema}.service_running()),
         heirs as materialized (
@@ -42,7 +45,13 @@ public record RecordedQueue(
               from {schema}.service_bindings() b group by 1, 2, 3, 4),
         queues as (
             select queue, max(saga) as saga, exists (select from running r where q.queue = any(r.queues)) as is_declared,
-                   exists (select from routes b where b.queue = q.queue and b.is_wanted) as is_wanted
+                   exists (select from routes b where b.queue = q.queue and b.is_wanted)
+                   or bool_or(not exists (select from routes b where b.queue = q.queue)
+                          and not exists (select from running r where r.source = q.source)
+                          and not exists (select from {schema}.service_link l where q.queue in (l.queue, l.former))
+                          and not exists (select from {schema}.service_queue later
+                                           where later.source = q.source
+                                             and later.seen_at > q.seen_at + interval '2 minutes')) as is_wanted
               from {schema}.service_queue q where is_lasting group by 1)
         select q.queue, q.is_declared, q.is_declared or q.is_wanted as is_wanted,
                case when exists (select from routes b left join {schema}.service_link l
