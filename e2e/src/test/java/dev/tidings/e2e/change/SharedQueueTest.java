@@ -12,10 +12,13 @@ import dev.tidings.e2e.change.Bank.Refunded;
 import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.HttpEndpoint;
 import dev.tidings.operations.doctor.Doctor;
 import dev.tidings.operations.doctor.Finding;
+import dev.tidings.operations.queue.Leftovers;
+import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.rabbit.FreePort;
@@ -174,7 +177,10 @@ class SharedQueueTest {
             stranger.close();
             sibling.close();
             bank.publish(20);
-            forget(bank.queue("same"));
+            new Leftovers(
+                            new Service(copy.name, copy.pool, copy.name),
+                            QueueAccess.of(new EnvironmentVariables(Map.of())))
+                    .forget(bank.queue("same"), "ada", "shared");
             var renamed = copy.start(ofCopy.get(), queueIn(copy, "other"), meant());
             bank.publish(10);
             gate.countDown();
@@ -183,12 +189,6 @@ class SharedQueueTest {
             await().untilAsserted(() -> assertThat(copy.bookings()).hasSize(10).doesNotHaveDuplicates());
             await().untilAsserted(() -> assertThat(first.troubles()).isEmpty());
             await().untilAsserted(() -> assertThat(renamed.troubles()).isEmpty());
-        }
-
-        private void forget(String queue) throws Exception {
-            for (var rows : List.of(
-                    "service_binding where queue", "service_queue where queue", "inbox_consumer where consumer"))
-                copy.execute("delete from {schema}." + rows + " = '" + queue + "'");
         }
 
         private void awaitNamed(Tidings instance, Bank other) {

@@ -14,6 +14,7 @@ import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
@@ -54,6 +55,9 @@ final class ServerCases {
                 .subscribe(ward.mail.subscription())
                 .build());
         other.start();
+        Faces.patiently()
+                .atMost(Patience.OF_CONTRACTS)
+                .until(() -> other.troubles().stream().anyMatch(TroubleKind.QUEUE_SHARED::is));
         return other::close;
     }
 
