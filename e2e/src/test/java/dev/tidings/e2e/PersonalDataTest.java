@@ -149,7 +149,7 @@ class PersonalDataTest {
                         .on(CustomerRegistered.class, (event, tx) -> seen.add(event.data()))
                         .on(PersonErased.class, (event, tx) -> seen.add(event.data())));
         register(tidings, ADA);
-        await().until(() -> names.containsKey("ada"));
+        await().until(() -> names.containsKey("ada") && seen.size() == 1);
 
         erase(tidings, "ada");
 
