@@ -66,6 +66,7 @@ final class MarkedRows {
                             "verb='REPLAY'; state='DONE'; " + OWN_ID + UNFINISHED)),
             // The migrations fill this one, and the next two are partitions of the inbox.
             Map.entry("inbox_horizon", List.of()),
+            Map.entry("service_revision", List.of()),
             Map.entry("inbox_rest", List.of()),
             Map.entry("inbox_untimed", List.of()));
 

@@ -16,12 +16,17 @@ import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.spi.Topology;
+import dev.tidings.testkit.contract.broker.BrokerSteps;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,6 +189,19 @@ class AdviceTest {
             super(Transport.RABBITMQ);
         }
 
+        @Test
+        @Tag("release-large")
+        void a_policy_that_drops_messages_is_removed() {
+            RabbitNode.shared()
+                    .ctl("set_policy", "--apply-to", "queues", bank.name, "^" + bank.name, "{\"delivery-limit\":3}");
+            leaveBacklog(old);
+
+            RabbitNode.shared().ctl("clear_policy", bank.name);
+            bank.start(old);
+
+            awaitOldAndNewOnce();
+        }
+
         @ParameterizedTest
         @ValueSource(booleans = {false, true})
         void an_order_gets_a_new_queue_that_continues_the_old_one(boolean isListedAsExisting) {
@@ -211,6 +229,34 @@ class AdviceTest {
 
         OnKafka() {
             super(Transport.KAFKA);
+        }
+
+        @Test
+        @Tag("release-large")
+        void dead_letters_that_were_read_are_deleted_and_a_later_one_stays() throws Exception {
+            leaveBacklog(old);
+            var letters = bank.queue("a") + ".dlq";
+            try (var broker = Transport.KAFKA.connect(bank.pool, bank.name);
+                    var admin = Admin.create(Map.of("bootstrap.servers", SharedKafka.servers()))) {
+                broker.start();
+                BrokerSteps.declared(broker, Topology.empty());
+                for (var text : List.of("read", "later"))
+                    broker.publish(BrokerSteps.message("", letters, text))
+                            .toCompletableFuture()
+                            .join();
+
+                // kafka-delete-records.sh makes this call.
+                admin.deleteRecords(Map.of(
+                                new TopicPartition("tidings.queue." + letters, 0), RecordsToDelete.beforeOffset(1)))
+                        .all()
+                        .get();
+            }
+            var instance = bank.start(old);
+
+            awaitOldAndNewOnce();
+            await().untilAsserted(() -> assertThat(instance.troubles())
+                    .map(each -> each.code() + " " + each.count())
+                    .containsExactly("broker-dead-letters 1"));
         }
 
         @Test
