@@ -9,8 +9,8 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.queue.Leftover;
 import dev.tidings.operations.queue.Leftovers;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,7 +49,7 @@ final class ListLeftovers implements Callable<Integer> {
         } else if (leftovers.isEmpty()) store.print("Nothing is left over.");
         else printTable(leftovers);
         var failures = leftovers.stream()
-                .flatMap(each -> Stream.ofNullable(each.broker().whyUnknown()))
+                .flatMap(each -> Optional.ofNullable(each.broker().whyUnknown()).stream())
                 .distinct()
                 .toList();
         for (var failure : failures) store.complain(Printable.of(failure));

@@ -15,7 +15,7 @@ import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.spi.Broker;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** The way to the broker of a service. */
@@ -31,7 +31,8 @@ public interface QueueAccess {
             if (uri != null) return rabbit(BrokerAccess.of(uri));
             if (environment.kafkaServers() != null)
                 return KafkaAccess.of(environment).queues();
-            var schemas = Stream.ofNullable(environment.queuesSchema()).toList();
+            var schemas =
+                    Optional.ofNullable(environment.queuesSchema()).stream().toList();
             var shared = environment.ofQueues();
             try {
                 return shared == null ? postgres(service.database(), schemas) : separate(shared, schemas);
