@@ -57,7 +57,6 @@ final class MarkedRows {
             Map.entry("service_instance", List.of("seen_at=" + LATER)),
             Map.entry("service_trend", List.of("since=date_trunc('minute', now())")),
             Map.entry("service_queue", List.of("is_lasting=true")),
-            Map.entry("service_revision", List.of("singleton=true")),
             Map.entry("service_publication", List.of("kind='event'", "type=$M || 2")),
             Map.entry(
                     "operator_job",
