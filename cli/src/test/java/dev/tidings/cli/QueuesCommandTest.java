@@ -54,7 +54,7 @@ class QueuesCommandTest {
         assertEnds("queues unbind tower", 3, "tidings queues unbind tower --discard --because TEXT");
         assertEnds("queues unbind tower --discard", 2, "needs a reason");
         assertEnds("queues unbind tower --type rung", 3, "no leftover binding of rung");
-        assertEnds("contracts retire tower", 3, "queues unbind tower");
+        assertEnds("contracts retire tower", 0, "Retired");
         assertThat(column("pattern from tidings_broker.binding")).contains("cracked");
 
         assertEnds("queues unbind tower" + DISCARD, 0, "Discarded messages: 1.");

@@ -4,7 +4,6 @@ import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.queue.QueueRefusal;
 import dev.tidings.operations.subscription.RecordedQueue;
-import dev.tidings.operations.text.Tool;
 import java.sql.SQLException;
 
 /**
@@ -17,26 +16,23 @@ public record Retirement(String queue, boolean isOfEarlierRelease) {
 
     /**
      * @return false if the service has no such records
-     * @throws QueueRefusal if a move needs them, or the removal of a binding
+     * @throws QueueRefusal if a move needs them
      */
     public boolean in(Service service, String who, String why) throws SQLException {
         var about = "queue " + queue + (isOfEarlierRelease ? ", earlier release" : "");
         return service.act(new Action(who, "contracts retire", about, why), bound -> retire(bound) ? 1 : 0) > 0;
     }
 
-    private static void requireUnneeded(RecordedQueue queue) {
-        if (queue.isMoving()) throw QueueRefusal.moving(queue.name());
-        if (queue.isDeclared() && !queue.left().isEmpty())
-            throw QueueRefusal.of(
-                    queue.name(),
-                    "is in use, and only these records tell of its leftover bindings. First run " + Tool.COMMAND
-                            + " queues unbind " + queue.name());
-    }
-
     private boolean retire(Service service) throws SQLException {
         if (!isOfEarlierRelease && RecordedQueue.isReadable(service)) {
             RecordedQueue.lock(service);
-            RecordedQueue.named(service, queue).ifPresent(Retirement::requireUnneeded);
+            var recorded = RecordedQueue.named(service, queue).orElse(null);
+            if (recorded != null && recorded.isMoving()) throw QueueRefusal.moving(queue);
+            if (recorded != null && recorded.isDeclared() && !recorded.left().isEmpty()) {
+                // No instance would record its leftover bindings again.
+                service.update("delete from {schema}.announcement where queue = ?", queue);
+                return true;
+            }
         }
         var announcements = service.store().announcements();
         return isOfEarlierRelease ? EarlierRelease.retire(announcements, queue) : announcements.retire(queue);
