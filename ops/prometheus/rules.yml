@@ -66,7 +66,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: nobody consumes {{ $labels.messaging_destination_name }} any more"
-          action: "Start an instance, or read the log of one that runs. If the subscription was renamed with formerly, or removed on purpose, run ./tidings queues remove and silence this alert for a day."
+          action: "Start an instance, or read the log of one that runs. If the subscription was removed on purpose, run ./tidings queues remove and silence this alert for a day."
       - alert: TidingsMessagesHeld
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="rows-held"})
         for: 1m

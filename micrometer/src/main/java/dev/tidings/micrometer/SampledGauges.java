@@ -85,6 +85,8 @@ final class SampledGauges {
             if (state != null) addBreaker(states, tags, state);
             addQueue(waiting, ages, queue);
         }
+        // A series that vanished would raise the alert for an absent subscription.
+        for (var queue : sample.formerQueues()) consumers.add(new Row(Tags.of(MetricNames.DESTINATION, queue), 0));
         var backlogs = sample.backlogs();
         if (backlogs != null) // no value while the database does not answer: 0 would be wrong
         for (var backlog : withZeros(backlogs, sample.queues())) addBacklog(waiting, ages, backlog);

@@ -157,7 +157,7 @@ public final class Assembly {
         var sharing = SharedQueueWatch.of(broker, store, name, source, subscriptions);
         if (sharing != null) housekeeper.add("readers", sharing);
         this.lookout = newLookout(changes, sharing);
-        addChores(housekeeper, subscriptions, listeners, relay);
+        addChores(housekeeper, subscriptions, listeners, relay, changes == null ? Set::of : changes::formerQueues);
         if (recorder != null) messaging.published().whenNew(housekeeper.add("description", recorder));
         if (trends != null) housekeeper.add("trends", trends);
         var topology = consumers.topology().and(exchangesOf(types));
@@ -364,7 +364,11 @@ public final class Assembly {
     }
 
     private void addChores(
-            Housekeeper housekeeper, List<Subscription> subscriptions, Listeners listeners, @Nullable Relay relay) {
+            Housekeeper housekeeper,
+            List<Subscription> subscriptions,
+            Listeners listeners,
+            @Nullable Relay relay,
+            Supplier<Set<String>> formerQueues) {
         if (relay != null) relay.addChoresTo(housekeeper);
         consumers.addChoresTo(housekeeper);
         var sources = new Sampler.Sources(
@@ -373,7 +377,8 @@ public final class Assembly {
                 consumers::states,
                 watch,
                 relay == null ? () -> null : relay::lanes,
-                () -> lookout.all(SAMPLE_WAITS));
+                () -> lookout.all(SAMPLE_WAITS),
+                formerQueues);
         if (listeners.isActive()) housekeeper.add("sampler", new Sampler(listeners, sources, environment));
         var troubles = store == null ? null : store.troubles();
         if (troubles != null)

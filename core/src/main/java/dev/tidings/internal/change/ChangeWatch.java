@@ -52,6 +52,7 @@ public final class ChangeWatch implements Chore {
     private Set<Route> unbound;
     private Topology topology = Topology.empty();
     private volatile boolean isCompared;
+    private volatile Set<String> formerQueues = Set.of();
     private boolean isBlind;
     private boolean canSkipLook;
     private long trustedFrom;
@@ -175,6 +176,11 @@ public final class ChangeWatch implements Chore {
             families.computeIfAbsent(route.queue(), queue -> new HashMap<>())
                     .put(route.type(), differences.links().familyOf(route));
         parts.inbox().link(families);
+        formerQueues = families.values().stream()
+                .flatMap(byType -> byType.values().stream())
+                .flatMap(Set::stream)
+                .filter(queue -> !families.containsKey(queue))
+                .collect(toSet());
     }
 
     private void collectStrays(Differences differences) {
@@ -283,6 +289,11 @@ public final class ChangeWatch implements Chore {
         } catch (RuntimeException e) {
             log.debug("declaration not withdrawn; it expires: {}", e.toString());
         }
+    }
+
+    /** Returns the linked queues that this version lacks. Any thread may call this. */
+    public Set<String> formerQueues() {
+        return formerQueues;
     }
 
     /** Any thread may call this. */

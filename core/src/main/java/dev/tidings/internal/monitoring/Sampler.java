@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +43,8 @@ public final class Sampler implements Chore {
             Supplier<List<ConsumerState>> consumers,
             HandlerWatch watch,
             Supplier<@Nullable Integer> lanes,
-            Supplier<List<Trouble>> troubles) {}
+            Supplier<List<Trouble>> troubles,
+            Supplier<Set<String>> formerQueues) {}
 
     public Sampler(Listeners listeners, Sources sources, Environment environment) {
         this.listeners = listeners;
@@ -55,7 +57,8 @@ public final class Sampler implements Chore {
             List<QueueSample> queues,
             @Nullable List<Backlog> backlogs,
             @Nullable Integer lanes,
-            List<Trouble> troubles)
+            List<Trouble> troubles,
+            Set<String> formerQueues)
             implements Sample {}
 
     private record QueueLook(
@@ -77,7 +80,12 @@ public final class Sampler implements Chore {
     public Duration run() {
         var troubles = sources.troubles().get();
         listeners.sampled(new Look(
-                sources.broker().status(), queues(), backlogs(), sources.lanes().get(), troubles));
+                sources.broker().status(),
+                queues(),
+                backlogs(),
+                sources.lanes().get(),
+                troubles,
+                sources.formerQueues().get()));
         return EVERY;
     }
 

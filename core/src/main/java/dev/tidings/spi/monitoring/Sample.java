@@ -4,6 +4,7 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.spi.store.Backlog;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one instance at one time. Implemented by Tidings; it may get more methods. */
@@ -25,6 +26,11 @@ public interface Sample {
     /** Returns how many lanes of the outbox this instance publishes, or null without a store. */
     @Nullable
     Integer lanes();
+
+    /** Returns the queues whose work this instance {@linkplain dev.tidings.Subscription#formerly continues} on others. */
+    default Set<String> formerQueues() {
+        return Set.of();
+    }
 
     /** Returns the work that waits or sticks, as {@link dev.tidings.Tidings#troubles()} does. */
     default List<Trouble> troubles() {

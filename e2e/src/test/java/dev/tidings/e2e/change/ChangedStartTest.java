@@ -9,9 +9,12 @@ import dev.tidings.Subscription;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.micrometer.TidingsMetrics;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.rabbit.FreePort;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -79,6 +82,21 @@ class ChangedStartTest {
         bank.awaitEachOnce();
         assertThat(bank.count("service_binding where queue like '%.b'") + bank.count("service_link"))
                 .isZero();
+    }
+
+    @Test
+    void a_former_queue_keeps_its_gauge_so_that_no_alert_misses_it() {
+        var registry = new SimpleMeterRegistry();
+        bank.start(old).close();
+
+        bank.start(
+                bank.builder().listener(TidingsMetrics.of(registry)),
+                bank.on("b", Paid.class, Refunded.class).formerly(bank.queue("a")));
+
+        await().untilAsserted(() -> assertThat(
+                        registry.find("tidings.subscription.expected").gauges())
+                .map(Gauge::value)
+                .containsExactlyInAnyOrder(0.0, 1.0));
     }
 
     @Test
