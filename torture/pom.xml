@@ -59,6 +59,11 @@
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-operations</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-shop</artifactId>
       <version>${project.version}</version>
     </dependency>

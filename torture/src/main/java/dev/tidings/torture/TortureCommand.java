@@ -3,6 +3,7 @@ package dev.tidings.torture;
 import dev.tidings.testkit.internal.compatibility.PreviousRelease;
 import dev.tidings.torture.bank.Bank;
 import dev.tidings.torture.bug.SeededBugs;
+import dev.tidings.torture.change.ChangeTorture;
 import dev.tidings.torture.fault.Fault;
 import dev.tidings.torture.fault.Faults;
 import dev.tidings.torture.report.Progress;
@@ -11,6 +12,7 @@ import dev.tidings.torture.shop.OrderTorture;
 import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 import dev.tidings.torture.world.WorldSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
@@ -73,6 +75,12 @@ public final class TortureCommand implements Callable<Integer> {
     private int orders;
 
     @Option(
+            names = "--changes",
+            paramLabel = "N",
+            description = "Deploys N changes of subscriptions and sagas, with its own light load and crashes.")
+    private int changes;
+
+    @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "200",
@@ -127,7 +135,8 @@ public final class TortureCommand implements Callable<Integer> {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Number of broker nodes, 1 or 3; default 1, but 3 for Kafka without --seeded-bugs.")
+            description =
+                    "Number of broker nodes, 1 or 3; default 1, but 3 for Kafka without --seeded-bugs or --changes.")
     private @Nullable Integer nodes;
 
     @Option(
@@ -197,6 +206,7 @@ public final class TortureCommand implements Callable<Integer> {
         var progress = Progress.here(System.out);
         progress.say("seed " + chosen + "; logs, ledger and report in " + fresh);
         try (var world = World.start(settings(fresh))) {
+            if (changes > 0) return change(world, chosen, progress);
             if (orders > 0) return order(world, chosen, progress);
             return seededBugs ? hunt(world, chosen, progress) : torture(world, chosen, progress);
         }
@@ -206,6 +216,10 @@ public final class TortureCommand implements Callable<Integer> {
     private void requireValidOptions() {
         try {
             kinds();
+            if (changes < 0
+                    || (changes > 0 && (orders > 0 || rounds > 0 || seededBugs || previous != null || json != null)))
+                throw new IllegalArgumentException("--changes must not be negative, and excludes --orders, --rounds,"
+                        + " --seeded-bugs, --previous and --json");
             if (previous == null && faults.contains("rolling-upgrade"))
                 throw new IllegalArgumentException("the fault rolling-upgrade needs --previous");
             if (transport != Transport.RABBITMQ && (orders > 0 || previous != null))
@@ -229,7 +243,7 @@ public final class TortureCommand implements Callable<Integer> {
 
     private int nodes() {
         if (nodes != null) return nodes;
-        return transport == Transport.KAFKA && !seededBugs ? 3 : 1;
+        return transport == Transport.KAFKA && !seededBugs && changes == 0 ? 3 : 1;
     }
 
     private WorldSettings settings(Path place) {
@@ -242,6 +256,13 @@ public final class TortureCommand implements Callable<Integer> {
         var violations =
                 new OrderTorture(orders, rate, chosen, kinds(), faultEvery).run(world, progress, System.out, report);
         return violations.isEmpty() ? 0 : SOMETHING_DOES_NOT_HOLD;
+    }
+
+    private int change(World world, long chosen, Progress progress) throws Exception {
+        var report = ChangeTorture.of(changes, chosen).run(world, progress);
+        Files.writeString(world.settings().directory().resolve("report.txt"), report.text());
+        System.out.print(report.text());
+        return report.violations().isEmpty() ? 0 : SOMETHING_DOES_NOT_HOLD;
     }
 
     private int hunt(World world, long chosen, Progress progress) throws Exception {

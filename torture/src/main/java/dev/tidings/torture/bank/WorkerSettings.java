@@ -14,6 +14,7 @@ import dev.tidings.torture.world.BoundQueue;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Start arguments of a process.
@@ -36,11 +37,11 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return List.of(name, broker.toString(), database, Integer.toString(port));
     }
 
-    static boolean hasBug() {
+    public static boolean hasBug() {
         return System.getProperty(BUG) != null;
     }
 
-    static WorkerSettings parse(String[] words) {
+    public static WorkerSettings parse(String[] words) {
         return new WorkerSettings(words[0], URI.create(words[1]), words[2], Integer.parseInt(words[3]));
     }
 
@@ -71,9 +72,10 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return pool;
     }
 
-    private Broker client(String role) {
+    /** @param pools makes a pool for a JDBC URL */
+    public Broker client(String role, Function<String, HikariDataSource> pools) {
         return switch (broker.getScheme()) {
-            case "jdbc" -> PostgresBroker.of(pool(broker.toString()));
+            case "jdbc" -> PostgresBroker.of(pools.apply(broker.toString()));
             case "kafka" ->
                 KafkaBroker.builder(broker.getSchemeSpecificPart(), role)
                         .properties(Map.of("client.id", name))
@@ -90,7 +92,7 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         System.out.println(name + " runs on " + Tidings.class.getResource("Tidings.class"));
         return Tidings.builder()
                 .source(SOURCE + role)
-                .broker(bug.ofBroker().apply(client(role)))
+                .broker(bug.ofBroker().apply(client(role, WorkerSettings::pool)))
                 .format(CloudEventsJson.format())
                 .transactions(bug.ofTransactions().apply(store.transactions()))
                 .store(bug.ofStore().apply(store));

@@ -18,6 +18,8 @@ public record Violation(Check check, String what) {
         LEFT_OVER("left over"),
         /** A dead letter is missing or unexpected. */
         DEAD_LETTER("dead letter"),
+        /** A refusal or a trouble has no remedy that works. */
+        REMEDY("remedy"),
         /** The run itself had a problem, so it proves less. */
         HARNESS("harness"),
         /** A process wasted resources, for example in a loop. */
