@@ -135,7 +135,7 @@ final class History implements AutoCloseable {
             case RESTART, ABORTED -> restart(next);
             case CANARY -> {
                 start(next);
-                load.burst();
+                overlap();
             }
         }
         if (step.rollout() == Rollout.ABORTED || (step.crashes() && step.rollout() != Rollout.CANARY)) awaitMove();
@@ -166,11 +166,19 @@ final class History implements AutoCloseable {
     private void roll(Version next) throws SQLException {
         int old = fleet.size();
         start(next);
-        load.burst();
+        overlap();
         for (; old > 0; old--) {
             fleet.stopOldest();
             if (fleet.size() - old + 1 < current.instances()) start(current);
         }
+    }
+
+    /** Lets two versions work side by side, and leaves messages under way. */
+    private void overlap() {
+        load.round();
+        int later = load.next() + 3;
+        within(plan.patience()).until(() -> load.next() >= later);
+        load.burst();
     }
 
     private void restart(Version next) throws SQLException {

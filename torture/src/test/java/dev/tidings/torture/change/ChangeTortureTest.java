@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Short runs of {@code ./tidings torture --changes}, on queues in PostgreSQL. */
 class ChangeTortureTest {
 
-    private static final Step RENAME = new Step(Change.RENAME_UNDECLARED, Rollout.ROLLING, false);
+    private static final Step RENAME = new Step(Change.RENAME_UNDECLARED, Rollout.ROLLBACK, false);
     private static final Step REMOVAL = new Step(Change.REMOVE_HANDLER, Rollout.ROLLING, false);
 
     @Test
