@@ -3,6 +3,8 @@ package dev.tidings.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.UnavailableException;
@@ -14,6 +16,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,6 +40,39 @@ record RabbitQueueAdmin(
     public @Nullable QueueDepth depthOf(String queue) {
         var answer = ask("read", new TopologyPart.Queue(queue, false), channel -> channel.queueDeclarePassive(queue));
         return answer == null ? null : new QueueDepth(answer.getMessageCount(), answer.getConsumerCount());
+    }
+
+    /** RabbitMQ answers with zeros for a quorum queue that has no leader, or is busy for 250 ms. */
+    @Override
+    public @Nullable QueueDepth provenDepthOf(String queue) {
+        var depth = depthOf(queue);
+        if (depth == null || depth.waiting() > 0 || depth.consumers() > 0) return depth;
+        var isEmpty = ask("read", new TopologyPart.Queue(queue, false), channel -> isEmpty(channel, queue));
+        if (isEmpty == null) return null;
+        if (isEmpty) return depth;
+        throw new UnavailableException("Cannot read the queue " + queue + ": it is too busy to count its messages");
+    }
+
+    /** An answer that counts a consumer is real. Closing the channel returns the one message that it may get. */
+    private static boolean isEmpty(Channel channel, String queue) throws IOException {
+        var gotNothing = new CompletableFuture<Boolean>();
+        channel.basicQos(1);
+        var tag = channel.basicConsume(queue, false, new DefaultConsumer(channel) {
+            @Override
+            public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+                gotNothing.complete(false);
+            }
+
+            @Override
+            public void handleCancelOk(String tag) {
+                gotNothing.complete(true);
+            }
+        });
+        var answer = channel.queueDeclarePassive(queue);
+        channel.basicCancel(tag);
+        return answer.getConsumerCount() == 1
+                && answer.getMessageCount() == 0
+                && gotNothing.completeOnTimeout(false, 5, TimeUnit.SECONDS).join();
     }
 
     @Override

@@ -30,6 +30,23 @@ final class ChangeTexts {
                 + " handler from one, deploy, and run " + TOOL + "unbind with its name.";
     }
 
+    static String otherKind(Route heir, Route former) {
+        return "Subscription " + heir.queue() + " gets " + heir.what() + ", and cannot continue " + former.what()
+                + " of "
+                + former.queue() + ", because only one of them is a pattern. First deploy the new name with the old"
+                + " handlers. Change them when the work has moved.";
+    }
+
+    static String otherReader(String queue) {
+        return "an instance of another version reads " + queue + ". Finish or undo the deployment. If another role of"
+                + " the service keeps that queue, stop its instances until the work has moved";
+    }
+
+    static String dividedKeys(Route former) {
+        return "other instances may wait for a part of the keys " + former.key() + ". Start one instance with all"
+                + " subscriptions that continue " + former.queue();
+    }
+
     static String unrecorded(String former) {
         return "A subscription has " + formerly(former)
                 + ". The broker has that queue, but this store has never recorded it,"

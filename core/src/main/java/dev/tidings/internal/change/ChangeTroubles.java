@@ -68,7 +68,8 @@ final class ChangeTroubles {
     private static boolean isOtherHandler(Differences.Rename rename, Differences differences) {
         var own = differences.declared().queueOf(rename.route()).origins().keySet();
         var theirs = rename.former().origins();
-        return rename.former().isUsed() && !own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs);
+        boolean isOtherFile = !own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs);
+        return rename.former().isUsed() && (isOtherFile || !differences.hasOwnSource(rename.former()));
     }
 
     /** Returns whether a route is still read or holds messages. */

@@ -104,7 +104,7 @@ final class Differences {
 
     /** Returns why this version must not run, whatever the queues hold. */
     Optional<String> refusal() {
-        return otherTransport().or(this::twoHeirs).or(this::twoFormers);
+        return otherTransport().or(this::twoHeirs).or(this::twoFormers).or(this::otherKind);
     }
 
     private Optional<String> otherTransport() {
@@ -154,6 +154,19 @@ final class Differences {
         return Optional.empty();
     }
 
+    /** A link joins equal types, so a pattern and a type would each handle the messages that both get. */
+    private Optional<String> otherKind() {
+        for (var former : undeclared)
+            for (var own : declared.routes()) {
+                var old = former.route();
+                boolean isMixed = own.type().isEmpty() != old.type().isEmpty() && own.sharesKeysWith(old);
+                if (!isMixed || old.isOn(own.queue()) || !isNamed(new Pair(own, former))) continue;
+                if (past.isNew(own) && !isDeferred(own) && !isInherited(old))
+                    return Optional.of(ChangeTexts.otherKind(own, old));
+            }
+        return Optional.empty();
+    }
+
     /** Returns the former queues that a new queue names, and that the store has never recorded. */
     Set<String> unrecorded() {
         var known = past.queues().all();
@@ -166,7 +179,7 @@ final class Differences {
 
     List<Rename> renames() {
         return pairs().filter(this::seemsRenamed)
-                .map(pair -> new Rename(pair.own(), pair.former(), past.isNew(pair.own()) && isEdited(pair)))
+                .map(pair -> new Rename(pair.own(), pair.former(), isCertain(pair)))
                 .toList();
     }
 
@@ -176,7 +189,22 @@ final class Differences {
             return false;
         if (!past.isNew(pair.own())) return wasRenamed(pair);
         boolean continuesAnother = inherited.stream().anyMatch(each -> links.join(each, pair.own()));
-        return !continuesAnother && former.isRecent() && (former.source().equals(declared.source()) || isEdited(pair));
+        // A computed name may contain that of the service, and change with it.
+        boolean isComputed = former.origins().isEmpty()
+                && declared.queueOf(pair.own()).origins().isEmpty();
+        return !continuesAnother && former.isRecent() && (hasOwnSource(former) || isComputed || isEdited(pair));
+    }
+
+    boolean hasOwnSource(Recorded recorded) {
+        return recorded.source().equals(declared.source());
+    }
+
+    /** Each program has its own application.yml, so only a class is the same file under another source. */
+    private boolean isCertain(Pair pair) {
+        return past.isNew(pair.own())
+                && isEdited(pair)
+                && (hasOwnSource(pair.former())
+                        || pair.former().origins().stream().anyMatch(file -> file.endsWith(".class")));
     }
 
     private boolean isEdited(Pair pair) {
@@ -247,8 +275,7 @@ final class Differences {
     List<Recorded> leftovers() {
         return undeclared.stream()
                 .filter(each -> !each.isWanted() && !each.isOfSaga() && !each.isLeaving() && !isInherited(each.route()))
-                .filter(each -> each.source().equals(declared.source())
-                        || declared.has(each.route().queue()))
+                .filter(each -> hasOwnSource(each) || declared.has(each.route().queue()))
                 .toList();
     }
 

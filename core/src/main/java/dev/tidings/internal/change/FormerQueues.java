@@ -43,9 +43,14 @@ final class FormerQueues {
         return admin != null && admin.movesBacklog();
     }
 
+    boolean hasConsumers(String queue) {
+        var depth = admin().depthOf(queue);
+        return depth != null && depth.consumers() > 0;
+    }
+
     /** A missing queue is empty. Throws if the broker does not tell. */
     QueueDepth depthOf(String queue) {
-        return Objects.requireNonNullElse(admin().depthOf(queue), new QueueDepth(0, 0));
+        return Objects.requireNonNullElse(admin().provenDepthOf(queue), new QueueDepth(0, 0));
     }
 
     /**

@@ -19,6 +19,11 @@ public interface QueueAdmin {
     @Nullable
     QueueDepth depthOf(String queue);
 
+    /** As {@link #depthOf}, for a caller that gives an empty queue up. It may read the queue for a moment. */
+    default @Nullable QueueDepth provenDepthOf(String queue) {
+        return depthOf(queue);
+    }
+
     /** Returns whether a queue has work or consumers, also one that only another program knows. */
     default boolean isInUse(String queue) {
         var depth = depthOf(queue);

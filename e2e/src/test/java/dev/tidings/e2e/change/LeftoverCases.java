@@ -17,13 +17,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An operator removes what a deployment has left over. */
 abstract class LeftoverCases {
-    private static final Leftovers.Consent ASKS = new Leftovers.Consent("ada", "", false);
+    static final Leftovers.Consent ASKS = new Leftovers.Consent("ada", "", false);
     private static final Leftovers.Consent DISCARDS = new Leftovers.Consent("ada", "refunds have ended", true);
 
     @RegisterExtension
     final Bank bank;
 
-    private final Leftovers leftovers;
+    final Leftovers leftovers;
     private final Transport transport;
 
     LeftoverCases(Transport transport) {

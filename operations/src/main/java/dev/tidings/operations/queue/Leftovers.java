@@ -135,8 +135,8 @@ public record Leftovers(Service service, QueueAccess access) {
         try (var broker = ServiceBroker.open(service, access)) {
             boolean isForeign = recorded.isEmpty() && broker.has(queue);
             if (!isForeign && !knows(queue)) throw unknown(queue);
-            var leftover =
-                    leftover(queue, true, recorded.map(RecordedQueue::left).orElse(List.of()), broker.figures(queue));
+            var leftover = leftover(
+                    queue, true, recorded.map(RecordedQueue::left).orElse(List.of()), broker.provenFigures(queue));
             if (leftover.broker().consumers() > 0)
                 throw QueueRefusal.of(
                         queue,

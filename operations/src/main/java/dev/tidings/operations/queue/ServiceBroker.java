@@ -13,7 +13,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The broker of one service. On a wrong broker each queue would look deleted, so it is compared with the record. */
 final class ServiceBroker implements AutoCloseable {
@@ -70,10 +72,19 @@ final class ServiceBroker implements AutoCloseable {
 
     /** A refusal makes the figures unknown, so that the binding of a forbidden topic can still be removed. */
     OnBroker figures(String queue) throws UnreachableException {
+        return figures(queue, QueueAdmin::depthOf);
+    }
+
+    OnBroker provenFigures(String queue) throws UnreachableException {
+        return figures(queue, QueueAdmin::provenDepthOf);
+    }
+
+    private OnBroker figures(String queue, BiFunction<QueueAdmin, String, @Nullable QueueDepth> depth)
+            throws UnreachableException {
         return ask(queue, admin -> {
             try {
-                var own = Objects.requireNonNullElse(admin.depthOf(queue), EMPTY);
-                var dead = Objects.requireNonNullElse(admin.depthOf(queue + DEAD_LETTERS), EMPTY);
+                var own = Objects.requireNonNullElse(depth.apply(admin, queue), EMPTY);
+                var dead = Objects.requireNonNullElse(depth.apply(admin, queue + DEAD_LETTERS), EMPTY);
                 return new OnBroker(own.waiting(), dead.waiting(), own.consumers() + dead.consumers(), null);
             } catch (BrokerRefusalException e) {
                 return OnBroker.unknown(String.valueOf(e.getMessage()));

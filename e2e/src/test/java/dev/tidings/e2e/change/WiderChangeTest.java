@@ -1,0 +1,154 @@
+package dev.tidings.e2e.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.tidings.EventType;
+import dev.tidings.PublishOptions;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.e2e.change.Bank.Paid;
+import dev.tidings.e2e.change.Bank.Refunded;
+import dev.tidings.internal.consumer.QueueIdentity;
+import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.postgres.PostgresStore;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Changes in which more differs than a queue's name: the program, its source, or the kind of handler. */
+@Tag("release-large")
+class WiderChangeTest {
+    @RegisterExtension
+    final Bank bank = new Bank(Transport.POSTGRES);
+
+    private final List<String> handled = new CopyOnWriteArrayList<>();
+
+    @EventType(value = "branch.opened", routingKey = "branch.*")
+    record Opened(String key) {}
+
+    @Test
+    void a_pattern_becomes_types_only_after_its_move() {
+        var first = bank.start(pattern("a"));
+        var typed = bank.on("b", Paid.class, Refunded.class).formerly(bank.queue("a"));
+
+        assertThatThrownBy(() -> bank.start(typed)).hasMessageContaining("First deploy the new name");
+
+        first.close();
+        bank.publish(10);
+        var renamed = bank.start(pattern("b").formerly(bank.queue("a")));
+        bank.awaitMoved();
+        renamed.close();
+        bank.publishCopies();
+        bank.publish(2);
+        bank.start(typed);
+        await().untilAsserted(() -> assertThat(bank.bookings()).containsExactlyInAnyOrder(10, 11));
+        assertThat(handled).hasSize(10);
+    }
+
+    private Subscription pattern(String queue) {
+        return Subscription.of(bank.queue(queue))
+                .onPattern(bank.name, "bank.*", (event, tx) -> handled.add(event.id()));
+    }
+
+    @Test
+    void a_queue_that_is_renamed_with_its_service_is_reported() {
+        bank.start(bank.on("a", Paid.class, Refunded.class)).close();
+        bank.publish(10);
+        var renamed = bank.on("b", Paid.class, Refunded.class);
+
+        try (var next = withOtherSource(renamed)) {
+            next.start();
+            assertThat(Bank.awaitTrouble(next, "queue-renamed")).contains(bank.queue("a"));
+            bank.publish(10);
+            await().until(() -> bank.bookings().size() == 10);
+        }
+
+        try (var corrected = withOtherSource(renamed.formerly(bank.queue("a")))) {
+            corrected.start();
+            bank.awaitMoved();
+            bank.awaitEachOnce();
+        }
+    }
+
+    @Test
+    void two_programs_with_an_application_yml_each_are_no_rename() {
+        bank.start(configured("a"));
+
+        try (var other = withOtherSource(configured("b"))) {
+            other.start();
+            bank.publish(1);
+
+            await().until(() -> bank.bookings().size() == 2);
+            assertThat(other.troubles()).noneMatch(each -> each.code().equals("queue-renamed"));
+        }
+    }
+
+    private Subscription configured(String queue) {
+        var file = new QueueIdentity.Origin("application.yml", new ClassLoader() {
+            @Override
+            public InputStream getResourceAsStream(String name) {
+                return new ByteArrayInputStream(("queue: " + bank.queue(queue)).getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        return bank.booking(QueueSubscription.of(bank.queue(queue)).namedIn(file), Paid.class);
+    }
+
+    private Tidings withOtherSource(Subscription subscription) {
+        return bank.builder()
+                .source("urn:test:other")
+                .store(PostgresStore.of(bank.pool, bank.name))
+                .subscribe(subscription)
+                .build();
+    }
+
+    @Test
+    void a_handler_moves_to_another_role_while_the_first_one_is_stopped() {
+        bank.start(bank.on("a", Paid.class, Refunded.class)).close();
+        var web = bank.start(bank.on("a", Paid.class));
+        var worker = bank.start(bank.on("b", Refunded.class).formerly(bank.queue("a")));
+        bank.publish(20);
+        assertThat(Bank.awaitTrouble(worker, "queue-moving")).contains("stop its instances");
+
+        web.close();
+        bank.publish(20);
+        bank.awaitMoved();
+        bank.start(bank.on("a", Paid.class));
+
+        bank.awaitEachOnce();
+    }
+
+    @Test
+    void two_roles_do_not_take_each_others_routing_keys() {
+        var publisher = bank.start(bank.builder().types(Opened.class)).publisher();
+        var first = bank.start(branches("a", "branch.*"));
+        var europe = branches("b", "branch.eu").formerly(bank.queue("a"));
+        var america = branches("c", "branch.us").formerly(bank.queue("a"));
+        var role = bank.start(europe);
+        bank.start(america);
+        first.stopConsuming();
+        for (var key : List.of("branch.eu", "branch.us"))
+            publisher.publish(new Opened(key), PublishOptions.none().routingKey(key));
+        first.close();
+        await().until(() -> handled.size() == 2 || role.troubles().toString().contains("one instance with all"));
+
+        bank.start(europe, america);
+
+        await().until(() -> handled.size() == 2);
+        assertThat(handled).containsExactlyInAnyOrder("b branch.eu", "c branch.us");
+    }
+
+    private Subscription branches(String queue, String key) {
+        return Subscription.of(bank.queue(queue))
+                .on(
+                        Opened.class,
+                        (event, tx) -> handled.add(queue + " " + event.data().key()))
+                .routingKeys(Opened.class, key);
+    }
+}
