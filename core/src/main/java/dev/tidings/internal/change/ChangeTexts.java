@@ -43,8 +43,10 @@ final class ChangeTexts {
     }
 
     static String dividedKeys(Route former) {
-        return "other instances may wait for a part of the keys " + former.key() + ". Start one instance with all"
-                + " subscriptions that continue " + former.queue();
+        return "The queue " + former.queue() + " is bound with " + former.key()
+                + ", and its successors with fewer keys."
+                + " The other messages would be lost. First deploy " + former.queue()
+                + " with the routing keys of all its successors, and run " + TOOL + "unbind " + former.queue() + ".";
     }
 
     static String unrecorded(String former) {

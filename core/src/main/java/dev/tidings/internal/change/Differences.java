@@ -104,7 +104,11 @@ final class Differences {
 
     /** Returns why this version must not run, whatever the queues hold. */
     Optional<String> refusal() {
-        return otherTransport().or(this::twoHeirs).or(this::twoFormers).or(this::otherKind);
+        return otherTransport()
+                .or(this::twoHeirs)
+                .or(this::twoFormers)
+                .or(this::otherKind)
+                .or(this::dividedKeys);
     }
 
     private Optional<String> otherTransport() {
@@ -165,6 +169,16 @@ final class Differences {
                     return Optional.of(ChangeTexts.otherKind(own, old));
             }
         return Optional.empty();
+    }
+
+    /** A binding moves as a whole. Another role or a rollback may need the keys that this version leaves out. */
+    private Optional<String> dividedKeys() {
+        return pairs().filter(pair -> isLinked(pair) && !past.links().join(pair.own(), pair.old()))
+                .map(Pair::old)
+                .filter(old -> declared.routes().stream()
+                        .noneMatch(own -> links.join(own, old) && own.takes(old.exchange(), old.key())))
+                .findFirst()
+                .map(ChangeTexts::dividedKeys);
     }
 
     /** Returns the former queues that a new queue names, and that the store has never recorded. */

@@ -62,21 +62,10 @@ final class Move {
         }
         if (past.routes().stream().anyMatch(each -> each.isUsed() && differences.isInherited(each.route())))
             return "an instance of another version does this work too. Finish or undo the deployment";
-        for (var route : differences.leaving())
-            if (isDivided(route, differences)) return ChangeTexts.dividedKeys(route);
         if (isTaken(differences)) return "another instance is moving messages";
         if (tapsOf(differences.concerned()) == null) return "a subscription fetches nothing at the moment";
         for (var queue : formers) if (queues.hasConsumers(queue)) return ChangeTexts.foreignConsumers(queue);
         return null;
-    }
-
-    /** A binding moves as a whole, so this instance would also take the keys that another role waits for. */
-    private boolean isDivided(Route route, Differences differences) {
-        return differences.beginning().leaving().contains(route)
-                && differences.arriving().stream()
-                        .noneMatch(each -> each.overlaps(route) && each.takes(route.exchange(), route.key()))
-                && differences.past().others().stream()
-                        .anyMatch(other -> !other.held().stream().allMatch(own.declared()::has));
     }
 
     private static boolean isTaken(Differences differences) {

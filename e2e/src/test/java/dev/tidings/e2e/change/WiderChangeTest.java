@@ -12,6 +12,10 @@ import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
 import dev.tidings.internal.consumer.QueueIdentity;
 import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.queue.Leftovers;
+import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.postgres.PostgresStore;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -125,20 +129,26 @@ class WiderChangeTest {
     }
 
     @Test
-    void two_roles_do_not_take_each_others_routing_keys() {
+    void two_roles_do_not_take_each_others_routing_keys() throws Exception {
         var publisher = bank.start(bank.builder().types(Opened.class)).publisher();
         var first = bank.start(branches("a", "branch.*"));
         var europe = branches("b", "branch.eu").formerly(bank.queue("a"));
         var america = branches("c", "branch.us").formerly(bank.queue("a"));
-        var role = bank.start(europe);
-        bank.start(america);
-        first.stopConsuming();
+        assertThatThrownBy(() -> bank.start(europe)).hasMessageContaining("routing keys of all its successors");
+
+        var explicit = bank.start(branches("a", "branch.eu").routingKeys(Opened.class, "branch.us"));
+        first.close();
+        explicit.stopConsuming();
         for (var key : List.of("branch.eu", "branch.us"))
             publisher.publish(new Opened(key), PublishOptions.none().routingKey(key));
-        first.close();
-        await().until(() -> handled.size() == 2 || role.troubles().toString().contains("one instance with all"));
-
-        bank.start(europe, america);
+        new Leftovers(
+                        new Service(bank.name, bank.pool, bank.name),
+                        QueueAccess.of(new EnvironmentVariables(Transport.POSTGRES.variables())))
+                .unbind(bank.queue("a"), null, new Leftovers.Consent("ada", "no other branches", true));
+        explicit.close();
+        bank.start(europe);
+        bank.awaitMoved();
+        bank.start(america);
 
         await().until(() -> handled.size() == 2);
         assertThat(handled).containsExactlyInAnyOrder("b branch.eu", "c branch.us");
