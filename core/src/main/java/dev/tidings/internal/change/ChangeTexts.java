@@ -1,6 +1,7 @@
 package dev.tidings.internal.change;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The refusals and the troubles of a change, each with its remedy. */
@@ -62,8 +63,12 @@ final class ChangeTexts {
         return "Subscription " + queue + " seems to replace the queue " + former + ", which also gets "
                 + rename.route().what()
                 + ". Messages would take effect twice, or stay there. To continue its work, add "
-                + formerly(former) + ", or the property tidings.subscriptions[" + queue + "].formerly=" + former
-                + ". If it does other work, add the same without the name.";
+                + formerly(former) + ", or the property tidings.subscriptions[" + queue + "].formerly: " + former
+                + ". If it does other work, add .formerly(), or leave the property empty.";
+    }
+
+    static String misspelt(Set<String> formers) {
+        return formers.isEmpty() ? "" : " Its formerly names " + formers + ", which this store does not know.";
     }
 
     private static String formerly(String queue) {

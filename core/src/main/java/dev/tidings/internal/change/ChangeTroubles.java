@@ -64,11 +64,14 @@ final class ChangeTroubles {
         replace(false, all);
     }
 
-    /** The instances of a service may have different roles, each with its own handlers. */
+    /** The instances of a service may have different roles, each with its own handlers in the same program. */
     private static boolean isOtherHandler(Differences.Rename rename, Differences differences) {
         var own = differences.declared().queueOf(rename.route()).origins().keySet();
         var theirs = rename.former().origins();
-        boolean isOtherFile = !own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs);
+        var name = rename.former().route().queue();
+        boolean isOtherFile = !own.isEmpty()
+                && Collections.disjoint(own, theirs)
+                && theirs.stream().anyMatch(file -> differences.declared().spells(file, name));
         return rename.former().isUsed() && (isOtherFile || !differences.hasOwnSource(rename.former()));
     }
 

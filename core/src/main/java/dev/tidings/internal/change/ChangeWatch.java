@@ -157,7 +157,8 @@ public final class ChangeWatch implements Chore {
             if (!rename.isCertain()) continue;
             if (!rename.former().isUsed()) connect.run();
             if (troubles.isAtWork(rename.former(), differences))
-                throw new ConfigurationException(ChangeTexts.rename(rename));
+                throw new ConfigurationException(
+                        ChangeTexts.rename(rename) + ChangeTexts.misspelt(differences.unrecordedOf(rename.route())));
         }
         if (!differences.unrecorded().isEmpty()) connect.run();
         differences.unrecorded().forEach(queues::requireUnused);

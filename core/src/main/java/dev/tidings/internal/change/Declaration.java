@@ -17,7 +17,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The lasting queues of this version of a service. Immutable. */
-public record Declaration(String source, String transport, Map<String, Queue> queues, Set<Route> routes) {
+public record Declaration(
+        String source,
+        String transport,
+        Map<String, Queue> queues,
+        Set<Route> routes,
+        Set<QueueIdentity.Origin> files) {
 
     /**
      * @param formerly as in {@link QueueIdentity}
@@ -63,11 +68,19 @@ public record Declaration(String source, String transport, Map<String, Queue> qu
             for (var each : queue.bindings())
                 routes.add(new Route(queue.name(), each.type(), each.exchange(), each.routingKey()));
         }
-        return new Declaration(source.toString(), transport, queues, routes);
+        return new Declaration(source.toString(), transport, queues, routes, files.keySet());
     }
 
     Queue queueOf(Route route) {
         return requireNonNull(queues.get(route.queue()));
+    }
+
+    /** Returns whether this version still has a file that spells a name. It reads the class path. */
+    boolean spells(String path, String name) {
+        return files.stream()
+                .map(each -> new QueueIdentity.Origin(path, each.loader()))
+                .distinct()
+                .anyMatch(file -> file.spelling().test(name));
     }
 
     boolean has(String queue) {

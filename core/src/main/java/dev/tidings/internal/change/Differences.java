@@ -26,7 +26,7 @@ final class Differences {
     /**
      * A route that seems to have changed its queue without saying so.
      *
-     * @param isCertain whether the file that spelled the former name has been edited
+     * @param isCertain whether the file that spelled the former name has been edited, or that name is misspelt
      */
     record Rename(Route route, Recorded former, boolean isCertain) {}
 
@@ -183,11 +183,15 @@ final class Differences {
 
     /** Returns the former queues that a new queue names, and that the store has never recorded. */
     Set<String> unrecorded() {
-        var known = past.queues().all();
         return declared.routes().stream()
-                .filter(each -> !known.contains(each.queue()))
-                .flatMap(each -> declared.queueOf(each).formerQueues().stream())
-                .filter(former -> !known.contains(former))
+                .flatMap(each -> unrecordedOf(each).stream())
+                .collect(toSet());
+    }
+
+    Set<String> unrecordedOf(Route route) {
+        var known = past.queues().all();
+        return declared.queueOf(route).formerQueues().stream()
+                .filter(former -> !known.contains(route.queue()) && !known.contains(former))
                 .collect(toSet());
     }
 
@@ -215,6 +219,7 @@ final class Differences {
 
     /** Each program has its own application.yml, so only a class is the same file under another source. */
     private boolean isCertain(Pair pair) {
+        if (hasOwnSource(pair.former()) && !unrecordedOf(pair.own()).isEmpty()) return true;
         return past.isNew(pair.own())
                 && isEdited(pair)
                 && (hasOwnSource(pair.former())

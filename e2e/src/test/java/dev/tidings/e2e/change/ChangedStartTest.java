@@ -100,6 +100,24 @@ class ChangedStartTest {
     }
 
     @Test
+    void a_queue_that_is_renamed_with_its_class_is_reported_while_the_old_version_runs() {
+        bank.start(old);
+        bank.execute("update {schema}.service_binding set origins = '{gone/Payments.class}'");
+
+        var next = bank.start(bank.booking(Subscription.of("billing.queue"), Paid.class));
+
+        assertThat(Bank.awaitTrouble(next, "queue-renamed")).contains("[billing.queue].formerly: " + bank.queue("a"));
+    }
+
+    @Test
+    void a_misspelt_former_queue_is_refused() {
+        bank.start(old);
+
+        assertThatThrownBy(() -> bank.start(bank.on("b", Paid.class).formerly("paymnets")))
+                .hasMessageContainingAll("paymnets", bank.queue("a"));
+    }
+
+    @Test
     void one_type_has_one_heir() {
         bank.start(old).close();
         var heir = bank.on("b", Paid.class).formerly(bank.queue("a"));

@@ -131,7 +131,7 @@ public final class FailureClassifier {
                 OtherVersionException.UNKNOWN_TYPE,
                 failure.getMessage()
                         + ". Another version of this application may do so. If none does, check the bindings of queue "
-                        + attempt.message().incoming().queue(),
+                        + attempt.message().incoming().queue() + " with ./tidings queues list",
                 failure);
     }
 
