@@ -87,6 +87,7 @@ final class PostgresChanges implements ChangeRecords {
                 text(row, "renamed_from"),
                 row.hasNonNull("saga"),
                 row.path("is_leaving").asBoolean(),
+                row.path("is_copied").asBoolean(),
                 row.path("is_used").asBoolean(),
                 row.path("is_wanted").asBoolean(),
                 row.path("is_recent").asBoolean());
@@ -117,6 +118,7 @@ final class PostgresChanges implements ChangeRecords {
         instance.held().forEach(json.putArray("held")::add);
         add(decision.declared(), json.putArray("bindings"));
         add(decision.step().leaving(), json.putArray("leaving"));
+        add(decision.step().copied(), json.putArray("copied"));
         add(decision.step().left(), json.putArray("left"));
         var recorded = json.putArray("recorded");
         for (var each : decision.recorded()) add(each, recorded);

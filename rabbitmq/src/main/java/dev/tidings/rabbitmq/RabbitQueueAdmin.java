@@ -81,6 +81,11 @@ record RabbitQueueAdmin(
     }
 
     @Override
+    public boolean unbindsAtOnce() {
+        return false;
+    }
+
+    @Override
     public void rebind(Set<Topology.Binding> removed, Set<Topology.Binding> added) {
         if (mode != TopologyMode.DECLARE) return;
         var exchanges = added.stream().map(Topology.Binding::exchange).collect(Collectors.toSet());

@@ -45,8 +45,8 @@ public interface ChangeRecords {
             Set<String> origins,
             @Nullable String renamedFrom) {}
 
-    /** The beginning or the end of a move. */
-    record Step(Set<Links.Link> links, Set<Route> leaving, Set<Route> left) {
-        static final Step NONE = new Step(Set.of(), Set.of(), Set.of());
+    /** The progress of a move. */
+    record Step(Set<Links.Link> links, Set<Route> leaving, Set<Route> copied, Set<Route> left) {
+        static final Step NONE = new Step(Set.of(), Set.of(), Set.of(), Set.of());
     }
 }

@@ -250,6 +250,10 @@ final class Differences {
         return unfinished.isEmpty() ? inherited : unfinished;
     }
 
+    boolean areLeavingCopied() {
+        return past.routes().stream().anyMatch(each -> each.isCopied() && unfinished.contains(each.route()));
+    }
+
     /** Returns the routes that get the messages of those that are leaving. */
     Set<Route> arriving() {
         var candidates = unfinished.isEmpty()
@@ -262,7 +266,7 @@ final class Differences {
     ChangeRecords.Step beginning() {
         if (!unfinished.isEmpty()) return ChangeRecords.Step.NONE;
         var made = pairs().filter(this::isLinked).map(Differences::linkOf).collect(toSet());
-        return new ChangeRecords.Step(made, inherited, Set.of());
+        return new ChangeRecords.Step(made, inherited, Set.of(), Set.of());
     }
 
     /** Returns whether a declared route must wait for a move before it is bound. */

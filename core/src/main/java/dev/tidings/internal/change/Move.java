@@ -1,8 +1,11 @@
 package dev.tidings.internal.change;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.Subscription;
 import dev.tidings.internal.change.ServicePast.Recorded;
 import dev.tidings.internal.consumer.Inlet;
+import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +29,8 @@ final class Move {
 
     /** For a message that the broker has routed to a queue, and does not count yet. */
     private static final Duration IN_FLIGHT = Duration.ofMillis(300);
+
+    private static final int MOST_PASSES = 5;
 
     private final OwnRecord own;
     private final ChangeWatch.Parts parts;
@@ -99,23 +104,52 @@ final class Move {
                 .toList();
         var removed = Route.bindingsOf(leaving.stream());
         removed.removeAll(Route.bindingsOf(staying.stream()));
-        queues.admin().rebind(removed, Route.bindingsOf(arriving.stream()));
-        rest(IN_FLIGHT);
-
+        var added = Route.bindingsOf(arriving.stream());
         var formers = Route.queuesOf(leaving);
-        for (var queue : formers) handOver(queue, differences, this::renew);
-        for (var queue : Route.queuesOf(arriving))
-            if (!reads(queue) && differences.past().others().stream().noneMatch(other -> other.reads(queue)))
-                handOver(queue, differences, this::renew); // this version may undo the move that it finishes
-        for (var queue : formers) {
-            boolean hasOnlyItsOwn =
-                    queues.movesBacklog() && Route.queuesOf(staying).contains(queue);
-            if (!reads(queue) && !hasOnlyItsOwn && !drain(queue, differences)) return;
-        }
+        var heirs = Route.queuesOf(arriving);
+        heirs.removeIf(queue -> formers.contains(queue)
+                || reads(queue)
+                || differences.past().others().stream().anyMatch(other -> other.reads(queue)));
+        var backlogs = new TreeSet<>(formers);
+        backlogs.removeIf(queue -> reads(queue)
+                || (queues.movesBacklog() && Route.queuesOf(staying).contains(queue)));
+        boolean isCopied = differences.areLeavingCopied();
+        boolean copiesFirst = !isCopied && mayLeaveGaps(removed, differences);
 
-        var end = new ChangeRecords.Step(Set.of(), Set.of(), leaving);
-        while (!own.write(readInTurn(), own.held(), false, end)) rest(REST);
+        rebind(copiesFirst ? Set.of() : removed, added);
+        for (var queue : formers) handOver(queue, differences, this::renew);
+        for (var queue : heirs)
+            handOver(queue, differences, this::renew); // this version may undo the move that it finishes
+        if (copiesFirst) {
+            if (!drain(backlogs, differences)) return;
+            record(new ChangeRecords.Step(Set.of(), Set.of(), leaving, Set.of()));
+            rebind(removed, added);
+        }
+        if ((isCopied || copiesFirst) && !drain(heirs, differences)) return;
+        if (!drain(backlogs, differences)) return;
+        record(new ChangeRecords.Step(Set.of(), Set.of(), Set.of(), leaving));
         log.info("work moved, from={} to={}", formers, Route.queuesOf(arriving));
+    }
+
+    /**
+     * Between two unbindings, a queue gets only some messages of a subject, and they would overtake the others. Such a
+     * queue must stay bound until its heirs have a copy of all that waits. Its rest comes after those copies.
+     */
+    private boolean mayLeaveGaps(Set<Topology.Binding> removed, Differences differences) {
+        return removed.size() > 1
+                && !queues.admin().unbindsAtOnce()
+                && differences.concerned().stream()
+                        .anyMatch(queue ->
+                                requireNonNull(parts.inlets().get(queue)).isOrdered());
+    }
+
+    private void rebind(Set<Topology.Binding> removed, Set<Topology.Binding> added) {
+        queues.admin().rebind(removed, added);
+        rest(IN_FLIGHT);
+    }
+
+    private void record(ChangeRecords.Step step) {
+        while (!own.write(readInTurn(), own.held(), step.left().isEmpty(), step)) rest(REST);
     }
 
     /** Fetches the messages that have reached former queues after their move. Returns whether there were any. */
@@ -147,6 +181,16 @@ final class Move {
                 if (!each.getKey().equals(queue)) records.handOver(each.getValue(), each.getKey());
             afterPage.run();
         }
+    }
+
+    /** A queue may need several passes. A new one begins when the broker has taken the last one's consumer off. */
+    private boolean drain(Set<String> names, Differences differences) {
+        for (var queue : names)
+            for (int passes = 1; !drain(queue, differences); passes++) {
+                if (passes == MOST_PASSES) return false;
+                rest(IN_FLIGHT);
+            }
+        return true;
     }
 
     /** Returns whether each message that the queue has now is settled. */

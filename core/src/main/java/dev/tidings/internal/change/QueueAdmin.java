@@ -33,6 +33,11 @@ public interface QueueAdmin {
     /** Returns whether queues are positions in a shared log, so that waiting messages come and go with their binding. */
     boolean movesBacklog();
 
+    /** Returns false if a queue may get messages while only some of its bindings are removed. */
+    default boolean unbindsAtOnce() {
+        return true;
+    }
+
     /**
      * Adds bindings, and then removes others, so that each message reaches at least one of the queues. Leaves alone what
      * the application's settings do not let Tidings declare.

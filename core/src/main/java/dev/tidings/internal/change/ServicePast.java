@@ -35,6 +35,7 @@ public record ServicePast(
             String renamedFrom,
             boolean isOfSaga,
             boolean isLeaving,
+            boolean isCopied,
             boolean isUsed,
             boolean isWanted,
             boolean isRecent) {}

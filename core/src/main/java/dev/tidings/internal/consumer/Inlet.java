@@ -22,6 +22,10 @@ public final class Inlet {
         this.broker = broker;
     }
 
+    public boolean isOrdered() {
+        return subscription.isOrdered();
+    }
+
     /** Call it before the consumer starts. */
     public void hold() {
         locked(() -> isHeld = true);

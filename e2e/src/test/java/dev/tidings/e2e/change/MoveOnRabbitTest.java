@@ -1,10 +1,21 @@
 package dev.tidings.e2e.change;
 
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.UnavailableException;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
+import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.spi.Topology;
+import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.rabbit.RabbitNode;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +23,38 @@ import org.junit.jupiter.api.Test;
 class MoveOnRabbitTest extends MoveCases {
     MoveOnRabbitTest() {
         super(Transport.RABBITMQ);
+    }
+
+    @Test
+    @Tag("faults")
+    void events_that_come_between_two_unbindings_overtake_nothing() {
+        bank.start(bank.on("a", Paid.class, Refunded.class).ordered()).close();
+        bank.publish(20);
+        var rabbit = Transport.RABBITMQ.connect(bank.pool, bank.name);
+        var admin = requireNonNull(rabbit.adapterPort(QueueAdmin.class));
+        var hasFailed = new AtomicBoolean();
+        InvocationHandler failingOnce = (proxy, method, arguments) -> {
+            if (!method.getName().equals("rebind") || arguments[0].equals(Set.of()) || hasFailed.getAndSet(true))
+                return method.invoke(admin, arguments);
+            method.invoke(admin, Set.of(new Topology.Binding(bank.name, "bank.paid", bank.queue("a"))), arguments[1]);
+            bank.publish(20);
+            throw new UnavailableException("the connection is lost");
+        };
+        var broker = new ForwardingBroker(rabbit) {
+            @Override
+            public <T> @Nullable T adapterPort(Class<T> port) {
+                if (port != QueueAdmin.class) return null;
+                return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, failingOnce));
+            }
+        };
+
+        bank.start(
+                bank.builder().broker(broker),
+                bank.on("b", Paid.class, Refunded.class).ordered().formerly(bank.queue("a")));
+        bank.awaitMoved();
+
+        bank.awaitEachOnceInOrder(5);
+        assertThat(bank.bookings()).hasSize(40);
     }
 
     @Test

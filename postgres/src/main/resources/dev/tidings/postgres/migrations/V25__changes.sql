@@ -6,7 +6,9 @@ alter table service_binding
     -- The queue that had this binding before, if the service did not say so.
     add column renamed_from text,
     -- True while its messages move to another queue.
-    add column is_leaving boolean not null default false;
+    add column is_leaving boolean not null default false,
+    -- True once that other queue has a copy of each message that still waits.
+    add column is_copied boolean not null default false;
 
 -- One row. A decision counts only if the revision is still the one that it has read.
 create table service_revision (
@@ -75,14 +77,15 @@ $$;
 -- A binding that is not recent fell out of use under an earlier release, and a person may have removed it.
 create function service_bindings()
     returns table (source text, queue text, type text, exchange text, routing_key text, saga text, origins text[],
-                   renamed_from text, is_leaving boolean, is_used boolean, is_wanted boolean, is_recent boolean)
+                   renamed_from text, is_leaving boolean, is_copied boolean, is_used boolean, is_wanted boolean,
+                   is_recent boolean)
     language sql stable set search_path from current set jit = off as $$
     with running as materialized (select * from service_running()),
     declared as materialized (
         select k.binding, bool_or(split_part(k.binding, ' ', 1) <> all(r.held)) as is_used
           from running r, unnest(r.bindings) k (binding) group by 1),
     latest as materialized (select q.source, max(q.seen_at) as seen_at from service_queue q group by 1)
-    select b.source, b.queue, b.type, b.exchange, b.routing_key, q.saga, b.origins, b.renamed_from, b.is_leaving,
+    select b.source, b.queue, b.type, b.exchange, b.routing_key, q.saga, b.origins, b.renamed_from, b.is_leaving, b.is_copied,
            d.is_used is true,
            d.binding is not null or (b.seen_at > l.seen_at - interval '2 minutes'
                and not exists (select from running r where r.source = b.source or b.queue = any(r.queues))),
@@ -128,7 +131,7 @@ begin
 end $$;
 
 -- Writes the decision of an instance: its declaration, the bindings that it has "recorded", new "links", and the bindings
--- that are "leaving" or have "left". Returns false if the record has changed since it was read.
+-- that are "leaving", "copied" or have "left". Returns false if the record has changed since it was read.
 create function service_decide(read_revision bigint, decision jsonb) returns boolean
     language plpgsql set search_path from current set jit = off set lock_timeout = '5s' as $$
 declare
@@ -159,6 +162,8 @@ begin
         on conflict (queue, former, type) do update set moved_at = now();
     update service_binding set is_leaving = true
      where jsonb_exists(decision -> 'leaving', concat_ws(' ', queue, type, exchange, routing_key));
+    update service_binding set is_copied = true
+     where jsonb_exists(decision -> 'copied', concat_ws(' ', queue, type, exchange, routing_key));
     delete from service_binding where jsonb_exists(decision -> 'left', concat_ws(' ', queue, type, exchange, routing_key));
     -- Its progress would keep the inbox from forgetting.
     delete from inbox_consumer c
