@@ -160,7 +160,7 @@ create function service_bindings()
         renamed_from text, is_leaving boolean, is_copied boolean, is_used boolean, is_wanted boolean,
         is_recent boolean)
     language sql stable
-    set search_path = tidings set jit = off
+    set search_path = tidings set enable_seqscan = off set jit = off
 as $$
     with running as materialized (select * from service_running()),
     declared as materialized (
@@ -183,7 +183,7 @@ $$;
 create function service_decide(read_revision bigint, decision jsonb)
     returns boolean
     language plpgsql
-    set search_path = tidings set jit = off set lock_timeout = 5s
+    set search_path = tidings set enable_seqscan = off set jit = off set lock_timeout = 5s
 as $$
 declare
     own constant service_declaration := jsonb_populate_record(null::service_declaration, decision);
@@ -259,7 +259,7 @@ end $$;
 create function service_past(of_instance text)
     returns jsonb
     language plpgsql
-    set search_path = tidings set jit = off set lock_timeout = 5s
+    set search_path = tidings set enable_seqscan = off set jit = off set lock_timeout = 5s
 as $$
 begin
     perform set_config('synchronous_commit', 'off', true), set_config('idle_in_transaction_session_timeout', '4s', true);
@@ -368,7 +368,7 @@ end $$;
 create function service_running()
     returns SETOF service_declaration
     language sql stable
-    set search_path = tidings set jit = off
+    set search_path = tidings set enable_seqscan = off set jit = off
 as $$
     select * from service_declaration d
      where d.seen_at > now() - interval '25 seconds'
@@ -390,7 +390,7 @@ create function service_strays(of_queue text, of_type text, of_exchange text, of
         going text[] DEFAULT '{}'::text[])
     returns SETOF bigint
     language sql stable
-    set search_path = tidings set jit = off
+    set search_path = tidings set enable_seqscan = off set jit = off
 as $$
     select u.id from unhandled u
      where u.queue = of_queue and u.state <> 'DISCARDED'
@@ -407,7 +407,7 @@ $$;
 create function service_sweep()
     returns integer
     language plpgsql
-    set search_path = tidings set jit = off set lock_timeout = 5s
+    set search_path = tidings set enable_seqscan = off set jit = off set lock_timeout = 5s
 as $$
 declare
     stray record;
@@ -438,7 +438,7 @@ end $$;
 create function service_unbind(of_queue text, of_type text, of_exchange text, of_key text, why_discarded text)
     returns boolean
     language plpgsql
-    set search_path = tidings set jit = off set lock_timeout = 5s
+    set search_path = tidings set enable_seqscan = off set jit = off set lock_timeout = 5s
 as $$
 begin
     perform pg_advisory_xact_lock(hashtext('tidings service'), hashtext(current_schema()));

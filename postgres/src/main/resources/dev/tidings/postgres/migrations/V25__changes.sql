@@ -57,7 +57,7 @@ create table service_dropped (
 
 -- Returns the running instances. Earlier releases declare nothing, so they count for all that was renewed lately.
 create function service_running() returns setof service_declaration
-    language sql stable set search_path from current set jit = off as $$
+    language sql stable set search_path from current set enable_seqscan = off set jit = off as $$
     select * from service_declaration d
      where d.seen_at > now() - interval '25 seconds'
         or exists (select from outbox_relay r where r.owner = d.instance and r.expires_at > now())
@@ -79,7 +79,7 @@ create function service_bindings()
     returns table (source text, queue text, type text, exchange text, routing_key text, saga text, origins text[],
                    renamed_from text, is_leaving boolean, is_copied boolean, is_used boolean, is_wanted boolean,
                    is_recent boolean)
-    language sql stable set search_path from current set jit = off as $$
+    language sql stable set search_path from current set enable_seqscan = off set jit = off as $$
     with running as materialized (select * from service_running()),
     declared as materialized (
         select k.binding, bool_or(split_part(k.binding, ' ', 1) <> all(r.held)) as is_used
@@ -99,7 +99,7 @@ $$;
 -- Renews the declaration of an instance, and returns the record. "stored" has the types of a sample of the waiting
 -- messages, for the queues that a change concerns.
 create function service_past(of_instance text) returns jsonb
-    language plpgsql set search_path from current set jit = off set lock_timeout = '5s' as $$
+    language plpgsql set search_path from current set enable_seqscan = off set jit = off set lock_timeout = '5s' as $$
 begin
     perform set_config('synchronous_commit', 'off', true), set_config('idle_in_transaction_session_timeout', '4s', true);
     update service_declaration set seen_at = now() where instance = of_instance;
@@ -133,7 +133,7 @@ end $$;
 -- Writes the decision of an instance: its declaration, the bindings that it has "recorded", new "links", and the bindings
 -- that are "leaving", "copied" or have "left". Returns false if the record has changed since it was read.
 create function service_decide(read_revision bigint, decision jsonb) returns boolean
-    language plpgsql set search_path from current set jit = off set lock_timeout = '5s' as $$
+    language plpgsql set search_path from current set enable_seqscan = off set jit = off set lock_timeout = '5s' as $$
 declare
     own constant service_declaration := jsonb_populate_record(null::service_declaration, decision);
 begin
@@ -204,7 +204,7 @@ end $$;
 -- The bindings that are going with it do not count.
 create function service_strays(of_queue text, of_type text, of_exchange text, of_key text, going text[] default '{}')
     returns setof bigint
-    language sql stable set search_path from current set jit = off as $$
+    language sql stable set search_path from current set enable_seqscan = off set jit = off as $$
     select u.id from unhandled u
      where u.queue = of_queue and u.state <> 'DISCARDED'
        and (u.type = of_type
@@ -219,7 +219,7 @@ $$;
 -- Deletes the record of a binding that the broker no longer has. With a reason, service_sweep then discards its messages.
 -- Returns false if an instance has declared it meanwhile; the caller must bind it again.
 create function service_unbind(of_queue text, of_type text, of_exchange text, of_key text, why_discarded text) returns boolean
-    language plpgsql set search_path from current set jit = off set lock_timeout = '5s' as $$
+    language plpgsql set search_path from current set enable_seqscan = off set jit = off set lock_timeout = '5s' as $$
 begin
     perform pg_advisory_xact_lock(hashtext('tidings service'), hashtext(current_schema()));
     if exists (select from service_running() r where concat_ws(' ', of_queue, of_type, of_exchange, of_key) = any(r.bindings)) then
@@ -235,7 +235,7 @@ end $$;
 
 -- Discards up to 200 messages of dropped bindings, and returns their number.
 create function service_sweep() returns int
-    language plpgsql set search_path from current set jit = off set lock_timeout = '5s' as $$
+    language plpgsql set search_path from current set enable_seqscan = off set jit = off set lock_timeout = '5s' as $$
 declare
     stray record;
     swept int := 0;
