@@ -3,10 +3,8 @@ package dev.tidings.postgres;
 import static dev.tidings.postgres.Reviews.reviewed;
 import static dev.tidings.saga.Outcome.proceed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.ConfigurationException;
 import dev.tidings.postgres.Orders.OrderState;
 import dev.tidings.postgres.Orders.Placed;
 import dev.tidings.postgres.Reviews.Approved;
@@ -108,14 +106,14 @@ class MissingSagaVersionTest {
 
     @Test
     @Tag("faults")
-    void a_saga_with_open_instances_cannot_change_its_name() throws Exception {
+    void a_renamed_saga_is_reported_and_its_open_instances_end_under_the_former_name() throws Exception {
         beginAndWithdraw(reviewed(Orders.begun(1)));
         var renamed =
                 Saga.named("purchase", 1, OrderState.class).startedBy(Placed.class, Placed::order, OrderState::of);
 
-        assertThatThrownBy(() -> services.orders(reviewed(renamed)))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageEndingWith("Keep the name order.");
+        try (var instance = services.orders(reviewed(renamed))) {
+            await().until(() -> instance.troubles().toString().contains("saga-version-missing"));
+        }
 
         services.orders(reviewed(Orders.begun(1))).publisher().publish(new Approved("o1", "ada"));
         assertThat(reviews.end("o1")).isEqualTo("COMPLETED ada");

@@ -156,7 +156,7 @@ public final class SagaEngine {
                     requireReadable(process, unended);
                     continue;
                 }
-                if (versions == null) requireNotRenamed(unended, all);
+                if (versions == null) warnOfRename(unended, all);
                 if (versions == null || isRollback(versions, unended)) {
                     log.warn(
                             "saga version missing here, saga={} version={} open={}; they wait unless another instance has it",
@@ -180,17 +180,16 @@ public final class SagaEngine {
         return unended.version() > versions.newest().saga().version() && waits.kept() instanceof VersionedWaits;
     }
 
-    /** The evidence is a saga without open instances that has the same start event, and fits the steps and the state. */
-    private void requireNotRenamed(SagaStore.Unended unknown, List<SagaStore.Unended> all) throws SQLException {
+    /** Another role of the service may run the same definition under the other name, so this is no refusal. */
+    private void warnOfRename(SagaStore.Unended unknown, List<SagaStore.Unended> all) throws SQLException {
         for (var each : sagas.entrySet()) {
             if (all.stream().anyMatch(unended -> unended.name().equals(each.getKey()))) continue;
             for (var kept : store.samples(new SagaStore.Definition(unknown.name(), unknown.version()), 1))
                 if (couldHaveBegun(each.getValue().newest(), kept))
-                    throw new ConfigurationException(
-                            "Saga " + each.getKey() + " has the start event and the steps of saga "
-                                    + unknown.name() + ", which has " + unknown.count()
-                                    + " instances that have not ended. They would"
-                                    + " never end under a new name. Keep the name " + unknown.name() + ".");
+                    log.warn(
+                            "saga seems renamed, from={} to={}; its open instances never end under a new name. Keep the former one",
+                            unknown.name(),
+                            each.getKey());
         }
     }
 
