@@ -225,11 +225,18 @@ final class History implements AutoCloseable {
     }
 
     /** Waits until each event so far has its effect, and no trouble is left. */
-    private void settle() {
+    private void settle() throws SQLException {
+        boolean wasMoving = operator.awaitsMove();
+        int until = awaitRound();
+        // Events from the time of a merge may have passed two queues, so they must not count for the next phase.
+        judge.settled(current, wasMoving ? awaitRound() : until);
+    }
+
+    private int awaitRound() {
         load.round();
         int until = load.next();
         if (!comesTrue(() -> isSettled(until))) throw new ViolatedException();
-        judge.settled(current, until);
+        return until;
     }
 
     private boolean isSettled(int until) throws SQLException {
