@@ -61,7 +61,7 @@ class QueuesCommandTest {
 
         assertThat(column("pattern from tidings_broker.binding")).containsExactlyInAnyOrder("rung", "cast");
         assertThat(column("state from tidings.unhandled order by id")).containsExactly("DISCARDED", "RETRY");
-        assertThat(column("why from tidings.operator_audit")).containsExactly("obsolete");
+        assertThat(column("why from tidings.operator_audit")).containsExactlyInAnyOrder("", "obsolete");
     }
 
     @Test

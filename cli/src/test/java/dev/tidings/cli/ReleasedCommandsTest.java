@@ -78,6 +78,7 @@ class ReleasedCommandsTest {
         events switch nothing
         events retire nothing
         events erase nobody
+        queues list --json
         schema
         """.lines().toList();
 
