@@ -56,9 +56,12 @@ create table service_dropped (
 );
 
 -- Returns the running instances. Earlier releases declare nothing, so they count for all that was renewed lately.
-create function service_running() returns setof service_declaration
+create function service_running()
+    returns table (instance text, source text, transport text, queues text[], held text[], bindings text[],
+                   is_moving boolean, seen_at timestamptz)
     language sql stable set search_path from current set enable_seqscan = off set jit = off as $$
-    select * from service_declaration d
+    select d.instance, d.source, d.transport, d.queues, d.held, d.bindings, d.is_moving, d.seen_at
+      from service_declaration d
      where d.seen_at > now() - interval '25 seconds'
         or exists (select from outbox_relay r where r.owner = d.instance and r.expires_at > now())
     union all
