@@ -12,24 +12,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
-import dev.tidings.Trouble;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.DueWatch;
-import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.KeepAlive;
-import dev.tidings.internal.change.ChangeRecords;
-import dev.tidings.internal.change.ChangeWatch;
-import dev.tidings.internal.change.Declaration;
-import dev.tidings.internal.change.OwnRecord;
-import dev.tidings.internal.change.Parking;
 import dev.tidings.internal.consumer.Consumers;
-import dev.tidings.internal.consumer.ContractAnnouncer;
 import dev.tidings.internal.consumer.Inheritance;
-import dev.tidings.internal.consumer.QueueSubscription;
-import dev.tidings.internal.description.ServiceDescription;
-import dev.tidings.internal.description.ServiceRecorder;
-import dev.tidings.internal.description.ThisInstance;
-import dev.tidings.internal.description.TrendReporter;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.monitoring.AgeBudgets;
@@ -38,8 +25,6 @@ import dev.tidings.internal.monitoring.HistoryRecorder;
 import dev.tidings.internal.monitoring.Listeners;
 import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.ObservedBroker;
-import dev.tidings.internal.monitoring.QueueAges;
-import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.Messaging;
@@ -48,11 +33,8 @@ import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.Horizon;
-import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.saga.SagaEngine;
-import dev.tidings.internal.sharing.SharedQueueWatch;
 import dev.tidings.internal.trouble.Lookout;
-import dev.tidings.internal.trouble.TroubleNotes;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageTypes;
@@ -81,9 +63,6 @@ public final class Assembly {
 
     /** Enough for the confirms of the last batch. */
     private static final Duration RELAY_CLOSES_WITHIN = Duration.ofSeconds(6);
-
-    /** A little more than the store allows its query. */
-    private static final Duration SAMPLE_WAITS = Duration.ofSeconds(6);
 
     private final Blueprint blueprint;
     private final URI source;
@@ -145,29 +124,31 @@ public final class Assembly {
         this.consumers = newConsumers(subscriptions, inbox, listeners);
         var projections = newEventEngine(types);
         this.events = projections == null ? null : projections.events();
-        var description = new ServiceDescription(subscriptions, application.sagas(), application.namedTypes());
-        var recorder = newRecorder(description);
-        var trends = recorder == null ? null : newTrends(name, subscriptions);
-        var housekeeper = new Housekeeper(environment);
-        var changes = inbox == null ? null : newChanges(name, subscriptions, description, inbox, housekeeper);
-        if (changes != null) {
-            housekeeper.add("changes", changes);
-            requireNonNull(recorder).recordOnly(changes::isSettled);
-        }
-        var sharing = SharedQueueWatch.of(broker, store, name, source, subscriptions);
-        if (sharing != null) housekeeper.add("readers", sharing);
-        this.lookout = newLookout(changes, sharing);
-        addChores(housekeeper, subscriptions, listeners, relay, changes == null ? Set::of : changes::formerQueues);
-        if (recorder != null) messaging.published().whenNew(housekeeper.add("description", recorder));
-        if (trends != null) housekeeper.add("trends", trends);
+        var housekeeping = new Housekeeping(
+                blueprint,
+                name,
+                subscriptions,
+                new Housekeeping.Parts(
+                        broker,
+                        format,
+                        messaging,
+                        relay,
+                        consumers,
+                        inbox,
+                        recurring,
+                        watch,
+                        listeners,
+                        counts,
+                        ageBudgets));
+        this.lookout = housekeeping.lookout();
         var topology = consumers.topology().and(exchangesOf(types));
         var contact = new FirstContact(settings, environment);
 
         var parts = new ArrayList<Part>();
         if (store != null) parts.add(Part.startedBy(() -> contact.verify(store, format)));
-        parts.add(
-                Part.startedBy(() -> contact.connect(broker, topology, changes)).at(DISCONNECT, broker::close));
-        if (trends != null) parts.add(Part.startedBy(() -> trends.start(contact.isDatabaseUp())));
+        parts.add(Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes()))
+                .at(DISCONNECT, broker::close));
+        parts.add(Part.startedBy(() -> housekeeping.startTrends(contact.isDatabaseUp())));
         if (relay != null)
             parts.add(Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));
         parts.add(Part.withoutStart().at(STOP_PUBLISHING, requests::close));
@@ -175,12 +156,12 @@ public final class Assembly {
             parts.add(Part.startedBy(sagas::start)
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
-        if (recorder != null) parts.add(Part.startedBy(() -> recorder.start(contact.isDatabaseUp())));
+        parts.add(Part.startedBy(() -> housekeeping.startRecorder(contact.isDatabaseUp())));
         if (store != null && relay != null) parts.add(dueWatch(store, relay, sagas));
         parts.add(Part.startedBy(consumers::start).at(AWAIT_HANDLERS, () -> consumers.close(settings.drainTimeout())));
         parts.add((application.hasWork() ? Part.startedBy(watch::start) : Part.withoutStart())
                 .at(STOP_REPORTS, watch::stop));
-        parts.add(Part.startedBy(housekeeper::start).at(STOP_REPORTS, housekeeper::close));
+        parts.add(Part.startedBy(housekeeping::startChores).at(STOP_REPORTS, housekeeping::close));
         parts.add(Part.startedBy(recurring::start)
                 .at(STOP_TICKS, recurring::stop)
                 .waitingAt(AWAIT_LOOPS, recurring::awaitEnd));
@@ -213,7 +194,7 @@ public final class Assembly {
 
     private @Nullable HistoryRecorder newHistory() {
         if (!blueprint.observers().recordHistory()) return null;
-        if (store == null) throw needsStore("recordHistory");
+        if (store == null) throw Blueprint.needsStore("recordHistory");
         return new HistoryRecorder(store.history(), blueprint.ports().format(), environment);
     }
 
@@ -295,108 +276,14 @@ public final class Assembly {
                             blueprint.ports().chosenTransactions(),
                             watch,
                             environment));
-        if (!projections.isEmpty()) throw needsStore("A projection");
+        if (!projections.isEmpty()) throw Blueprint.needsStore("A projection");
         return null;
-    }
-
-    private @Nullable ContractAnnouncer newAnnouncer(List<Subscription> subscriptions) {
-        var contracts = blueprint.observers().contracts();
-        if (contracts == null) return null;
-        if (store == null) throw needsStore("announceContracts");
-        return new ContractAnnouncer(
-                store.announcements(),
-                source,
-                subscriptions,
-                contracts,
-                blueprint.ports().format(),
-                environment);
-    }
-
-    private @Nullable ChangeWatch newChanges(
-            String name,
-            List<Subscription> subscriptions,
-            ServiceDescription description,
-            LinkedInbox inbox,
-            Housekeeper housekeeper) {
-        if (store == null || !(store.serviceRecords() instanceof ChangeRecords.Source records)) return null;
-        var declared = Declaration.of(source, broker.system(), subscriptions, description.queues());
-        var parking = new Parking(
-                store.unhandled().messages(), format, blueprint.settings().limits());
-        return new ChangeWatch(
-                new OwnRecord(records.changes(), name, declared),
-                new ChangeWatch.Parts(broker, consumers.inlets(), inbox, parking, housekeeper, environment));
-    }
-
-    private @Nullable ServiceRecorder newRecorder(ServiceDescription description) {
-        var records = store == null ? null : store.serviceRecords();
-        if (records == null) return null;
-        return new ServiceRecorder(records, source, description, messaging.published(), environment);
-    }
-
-    private @Nullable TrendReporter newTrends(String name, List<Subscription> subscriptions) {
-        var records = store == null ? null : store.trends();
-        if (records == null) return null;
-        var queues = subscriptions.stream()
-                .map(each -> QueueSubscription.from(each).queue())
-                .distinct()
-                .sorted()
-                .toList();
-        var ages = new QueueAges(broker, consumers::states, environment);
-        return new TrendReporter(
-                records, ThisInstance.named(name, source, queues), counts, ages::now, environment::nanoTime);
-    }
-
-    private Lookout newLookout(@Nullable ChangeWatch changes, @Nullable SharedQueueWatch sharing) {
-        Supplier<List<Trouble>> ofChanges = () -> {
-            var all = new ArrayList<Trouble>();
-            if (changes != null) all.addAll(changes.troubles());
-            if (sharing != null) all.addAll(sharing.troubles());
-            return all;
-        };
-        var work = new Lookout.Work(
-                consumers.topology().queues(),
-                consumers::states,
-                ageBudgets::lateMessages,
-                watch::stuck,
-                recurring::failures,
-                ofChanges);
-        return new Lookout(broker, store, work, environment);
-    }
-
-    private void addChores(
-            Housekeeper housekeeper,
-            List<Subscription> subscriptions,
-            Listeners listeners,
-            @Nullable Relay relay,
-            Supplier<Set<String>> formerQueues) {
-        if (relay != null) relay.addChoresTo(housekeeper);
-        consumers.addChoresTo(housekeeper);
-        var sources = new Sampler.Sources(
-                broker,
-                store,
-                consumers::states,
-                watch,
-                relay == null ? () -> null : relay::lanes,
-                () -> lookout.all(SAMPLE_WAITS),
-                formerQueues);
-        if (listeners.isActive()) housekeeper.add("sampler", new Sampler(listeners, sources, environment));
-        var troubles = store == null ? null : store.troubles();
-        if (troubles != null)
-            housekeeper.add("troubles", new TroubleNotes(troubles, source, lookout::own, environment));
-        var announcer = newAnnouncer(subscriptions);
-        if (announcer != null) housekeeper.add("contracts", announcer);
-        var age = blueprint.settings().retention();
-        if (store != null && age != null) housekeeper.add("retention", new RetentionKeeper(store, age, housekeeper));
     }
 
     private static Topology exchangesOf(MessageTypes types) {
         var topology = Topology.empty();
         for (var type : types.all()) if (type.isBound()) topology = topology.exchange(type.exchange());
         return topology;
-    }
-
-    private static ConfigurationException needsStore(String what) {
-        return new ConfigurationException(what + " needs a store. Add one: Tidings.builder().store(…).");
     }
 
     /**
@@ -415,7 +302,7 @@ public final class Assembly {
 
     /** @throws ConfigurationException without a store */
     public EventStore events() {
-        if (events == null) throw needsStore("The event store");
+        if (events == null) throw Blueprint.needsStore("The event store");
         return requireNonNull(events);
     }
 

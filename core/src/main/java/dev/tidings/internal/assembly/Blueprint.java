@@ -1,5 +1,6 @@
 package dev.tidings.internal.assembly;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Recurring;
 import dev.tidings.RelaySettings;
@@ -132,4 +133,8 @@ public record Blueprint(Ports ports, Application application, Observers observer
             Duration startTimeout,
             Duration drainTimeout,
             boolean failFast) {}
+
+    static ConfigurationException needsStore(String what) {
+        return new ConfigurationException(what + " needs a store. Add one: Tidings.builder().store(…).");
+    }
 }

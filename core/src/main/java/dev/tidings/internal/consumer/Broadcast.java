@@ -72,7 +72,7 @@ final class Broadcast implements FailureSink {
         if (subscription.batch() > 1)
             throw unfit(
                     subscription,
-                    subscription.takesLists() ? "a handler that takes a list" : "batched",
+                    subscription.handlers().takesLists() ? "a handler that takes a list" : "batched",
                     "a batch needs the inbox. Remove one");
         if (!subscription.answers().isEmpty())
             throw unfit(

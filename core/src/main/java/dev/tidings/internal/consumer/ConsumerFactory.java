@@ -79,7 +79,7 @@ final class ConsumerFactory {
 
         // pipeline
         var handlers = Handlers.of(queue, types, subscription.handlings(), parts.answers(), parts.format())
-                .and(subscription.patternHandlings(), parts.format());
+                .and(subscription.handlers().byPattern(), parts.format());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing(), subscription.jointHandler());
         var counts = parts.counts().of(queue);

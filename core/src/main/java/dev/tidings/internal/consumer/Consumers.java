@@ -104,8 +104,8 @@ public final class Consumers {
             parts.format().requireReadable(subscription.types());
             subscription.reach().bindings().requireReachable(subscription);
             if (subscription.isBroadcast()) Broadcast.requireFit(subscription);
-            subscription.requireBatchesAreWanted();
-            if (subscription.takesLists()) warnOfShortLists(subscription, parts);
+            subscription.rules().requireBatchesAreWanted();
+            if (subscription.handlers().takesLists()) warnOfShortLists(subscription, parts);
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");

@@ -84,7 +84,7 @@ public final class Inheritance {
 
     private QueueSubscription with(QueueSubscription subscription, MessageType type) {
         var parents = subtypes.nearestTo(type);
-        if (parents.stream().map(declared::handlingOf).distinct().count() > 1)
+        if (parents.stream().map(declared.handlers()::of).distinct().count() > 1)
             throw new ConfigurationException("The handlers for "
                     + parents.stream().map(Class::getName).toList() + " are equally near. Add a handler for "
                     + type.javaClass().getName() + ".");
@@ -111,7 +111,7 @@ public final class Inheritance {
         for (var type : inherited) declared.reach().bindings().warnOfUnasked(type, parent, declared.queue());
         if (inherited.isEmpty()) return resolved;
         var own = new OwnSubtypes(declared.queue(), parent, inherited);
-        var handling = declared.handlingOf(parent);
-        return resolved.replacing(handling, own.around(handling));
+        var handling = declared.handlers().of(parent);
+        return resolved.with(resolved.handlers().replacing(handling, own.around(handling)));
     }
 }

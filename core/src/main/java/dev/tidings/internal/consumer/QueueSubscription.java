@@ -20,19 +20,13 @@ import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.internal.consumer.pipeline.Bookkeeper;
 import dev.tidings.internal.consumer.pipeline.Handling;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
-import dev.tidings.internal.consumer.pipeline.NothingToUndo;
-import dev.tidings.internal.consumer.pipeline.PatternHandlings;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.text.LogText;
-import dev.tidings.internal.text.QueueAdvice;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,86 +37,35 @@ import org.jspecify.annotations.Nullable;
 /** The only implementation of {@link Subscription}: a queue with its handlers and settings. Immutable. */
 public final class QueueSubscription implements Subscription {
 
-    /** The prefetch is twice this, and has 16 bits on the wire. */
-    private static final int HIGHEST_CONCURRENCY = 32_767;
-
     private static final int HIGHEST_RATE = 1_000_000;
-
-    /** An AMQP short string holds 255 bytes. {@code .dlq} and a few more are reserved. */
-    private static final int LONGEST_QUEUE_NAME = 240;
 
     /** A larger batch saves little more, holds its locks longer, and repeats more after a failure. */
     private static final int LARGEST_BATCH = 50;
 
     private final String queue;
-    private final Map<Class<?>, Handling> handlers;
-    private final PatternHandlings patterns;
+    private final DeclaredHandlers handlers;
     private final ConsumerSettings settings;
     private final Reach reach;
 
-    private QueueSubscription(
-            String queue,
-            Map<Class<?>, Handling> handlers,
-            PatternHandlings patterns,
-            ConsumerSettings settings,
-            Reach reach) {
+    private QueueSubscription(String queue, DeclaredHandlers handlers, ConsumerSettings settings, Reach reach) {
         this.reach = reach;
         this.queue = queue;
-        this.handlers = Map.copyOf(handlers);
-        this.patterns = patterns;
+        this.handlers = handlers;
         this.settings = settings;
-        if (!Correlation.isValidId(queue) || queue.length() > LONGEST_QUEUE_NAME || queue.startsWith("amq."))
-            throw new ConfigurationException("Invalid queue name '" + queue + "'. Use up to " + LONGEST_QUEUE_NAME
-                    + " visible ASCII characters that do not begin with amq.");
-        if (settings.concurrency() < 1 || settings.concurrency() > HIGHEST_CONCURRENCY)
-            throw invalid("concurrency must be 1 to " + HIGHEST_CONCURRENCY + ", not " + settings.concurrency() + ".");
-        requireCompatible();
+        rules().requireValid();
     }
 
-    private void requireCompatible() {
-        var batched = settings.batch() == 0 ? "a handler that takes a list" : "batched";
-        if (batch() > 1 && !settings.once() && settings.joint() == null)
-            throw invalid(batched + " and atLeastOnce exclude each other, because a batch that is tried again needs the"
-                    + " inbox. Remove one.");
-        if (isOrdered() && !settings.once())
-            throw invalid("ordered and atLeastOnce exclude each other, because a duplicate would be handled out of"
-                    + " order. Remove one.");
-        if (hasIntents() && batch() > 1)
-            throw invalid("answerWithIntent and " + batched
-                    + " exclude each other, because a batch commits only once. Remove" + " one.");
-        if (settings.breaker() != null && batch() > 1)
-            throw invalid("circuitBreaker and " + batched
-                    + " exclude each other, because a batch is for handlers that call no"
-                    + " other service. Remove one.");
-    }
-
-    boolean takesLists() {
-        return handlers.values().stream().anyMatch(Handling::takesLists);
-    }
-
-    private boolean takesSingleMessages() {
-        return !patterns().isEmpty() || !handlers.values().stream().allMatch(Handling::takesLists);
-    }
-
-    /** A batch may run a handler twice, so the application must ask for it. */
-    void requireBatchesAreWanted() {
-        if (settings.batch() == 0 && takesLists() && takesSingleMessages())
-            throw invalid("one handler takes a list, and another takes single messages. Give them a queue each. "
-                    + QueueAdvice.toContinue(queue()) + ". If all"
-                    + " change only the database, you can call batched(…) last, or set the queue's property batched.");
-    }
-
-    private boolean hasIntents() {
-        return handlers.values().stream().anyMatch(Handling::intends);
+    SubscriptionRules rules() {
+        return new SubscriptionRules(queue, handlers, settings, batch());
     }
 
     private ConfigurationException invalid(String why) {
-        return new ConfigurationException("Subscription " + queue + ": " + why);
+        return rules().invalid(why);
     }
 
     /** @throws ConfigurationException if the queue name is invalid */
     public static QueueSubscription of(String queue) {
-        return new QueueSubscription(queue, Map.of(), PatternHandlings.NONE, ConsumerSettings.DEFAULT, Reach.DEFAULT)
+        return new QueueSubscription(queue, DeclaredHandlers.NONE, ConsumerSettings.DEFAULT, Reach.DEFAULT)
                 .namedIn(QueueIdentity.Origin.ofCaller());
     }
 
@@ -159,8 +102,7 @@ public final class QueueSubscription implements Subscription {
     @Override
     public QueueSubscription onPattern(String exchange, String pattern, MessageHandler<RawData> handler) {
         var handling = Handling.by(requireNonNull(handler, "handler"));
-        var more = patterns.with(queue, RoutePattern.of(queue, exchange, pattern), handling);
-        return new QueueSubscription(queue, handlers, more, settings, reach);
+        return with(handlers.with(queue, RoutePattern.of(queue, exchange, pattern), handling));
     }
 
     @Override
@@ -194,23 +136,21 @@ public final class QueueSubscription implements Subscription {
         return with(reach.bindings().checkedBy(check));
     }
 
-    Handling handlingOf(Class<?> type) {
-        return requireNonNull(handlers.get(type));
+    DeclaredHandlers handlers() {
+        return handlers;
     }
 
-    QueueSubscription replacing(Handling old, Handling next) {
-        var all = new LinkedHashMap<>(handlers);
-        all.replaceAll((type, each) -> each.equals(old) ? next : each);
-        return new QueueSubscription(queue, all, patterns, settings, reach);
+    QueueSubscription with(DeclaredHandlers other) {
+        return new QueueSubscription(queue, other, settings, reach);
     }
 
     /** Gives a type the handler and the assumed source of another. */
     QueueSubscription handlingAs(Class<?> type, Class<?> parent) {
-        return with(type, handlingOf(parent)).with(settings.bare(bareRules().inheriting(type, parent)));
+        return with(type, handlers.of(parent)).with(settings.bare(bareRules().inheriting(type, parent)));
     }
 
     QueueSubscription with(TypeBindings bindings) {
-        return new QueueSubscription(queue, handlers, patterns, settings, reach.boundBy(bindings));
+        return new QueueSubscription(queue, handlers, settings, reach.boundBy(bindings));
     }
 
     /** Returns the keys with which the queue is bound for one of its types. */
@@ -225,19 +165,13 @@ public final class QueueSubscription implements Subscription {
                 && reach.bindings().chosenFor(type).isEmpty();
     }
 
-    PatternHandlings patternHandlings() {
-        return patterns;
-    }
-
     public Set<RoutePattern> patterns() {
-        return patterns.patterns();
+        return handlers.byPattern().patterns();
     }
 
     private QueueSubscription with(Class<?> type, Handling handling) {
-        if (handlers.containsKey(type)) throw invalid(type.getName() + " has two handlers. Remove one.");
-        var more = new LinkedHashMap<>(handlers);
-        more.put(type, handling);
-        return new QueueSubscription(queue, more, patterns, settings, reach);
+        if (handled().contains(type)) throw invalid(type.getName() + " has two handlers. Remove one.");
+        return with(handlers.with(type, handling));
     }
 
     @Override
@@ -324,17 +258,17 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public QueueSubscription broadcast() {
-        return new QueueSubscription(queue, handlers, patterns, settings, reach.broadcast(Set.of()));
+        return new QueueSubscription(queue, handlers, settings, reach.broadcast(Set.of()));
     }
 
     @Override
     public QueueSubscription broadcast(Runnable whenMissed) {
-        return new QueueSubscription(queue, handlers, patterns, settings, reach.broadcast(Set.of(whenMissed)));
+        return new QueueSubscription(queue, handlers, settings, reach.broadcast(Set.of(whenMissed)));
     }
 
     @Override
     public QueueSubscription allowReplyTo(String... addresses) {
-        return new QueueSubscription(queue, handlers, patterns, settings, reach.replyingTo(List.of(addresses)));
+        return new QueueSubscription(queue, handlers, settings, reach.replyingTo(List.of(addresses)));
     }
 
     @Override
@@ -356,7 +290,7 @@ public final class QueueSubscription implements Subscription {
     }
 
     private QueueSubscription with(QueueIdentity more) {
-        return new QueueSubscription(queue, handlers, patterns, settings, reach.knownAs(more));
+        return new QueueSubscription(queue, handlers, settings, reach.knownAs(more));
     }
 
     public QueueIdentity identity() {
@@ -379,9 +313,7 @@ public final class QueueSubscription implements Subscription {
     /** @param ofLists does the same for a list; null if lists must have one message */
     public QueueSubscription around(
             UnaryOperator<MessageHandler<?>> wrapping, @Nullable UnaryOperator<BatchHandler<?>> ofLists) {
-        var wrapped = new LinkedHashMap<Class<?>, Handling>();
-        handlers.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping, ofLists)));
-        return new QueueSubscription(queue, wrapped, patterns.around(wrapping), settings, reach);
+        return with(handlers.around(wrapping, ofLists));
     }
 
     @Override
@@ -405,7 +337,7 @@ public final class QueueSubscription implements Subscription {
     }
 
     private QueueSubscription with(ConsumerSettings other) {
-        return new QueueSubscription(queue, handlers, patterns, other, reach);
+        return new QueueSubscription(queue, handlers, other, reach);
     }
 
     @Override
@@ -414,18 +346,19 @@ public final class QueueSubscription implements Subscription {
             throw new IllegalArgumentException("different queues: " + queue + ", " + other.queue());
         var second = from(other);
         var both = this;
-        for (var entry : second.handlers.entrySet()) both = both.with(entry.getKey(), entry.getValue());
+        for (var entry : second.handlers.byType().entrySet()) both = both.with(entry.getKey(), entry.getValue());
         return new QueueSubscription(
                 queue,
-                both.handlers,
-                patterns.and(queue, second.patterns),
+                both.handlers.and(queue, second.handlers.byPattern()),
                 settingsBeside(second).and(second.settingsBeside(this), queue),
                 reach.and(second.reach, queue));
     }
 
     /** The default batch limits a list only if it stands for a handler of single messages. */
     private ConsumerSettings settingsBeside(QueueSubscription other) {
-        boolean allowsAll = settings.batch() == 0 && !takesSingleMessages() && (takesLists() || other.takesLists());
+        boolean allowsAll = settings.batch() == 0
+                && !handlers.takesSingleMessages()
+                && (handlers.takesLists() || other.handlers.takesLists());
         return allowsAll ? settings.batch(LARGEST_BATCH) : settings;
     }
 
@@ -436,24 +369,17 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public Set<Class<?>> handled() {
-        return handlers.keySet();
+        return handlers.byType().keySet();
     }
 
     /** Returns the replies that the handlers send. */
     public Set<Class<?>> answers() {
-        var all = new LinkedHashSet<Class<?>>();
-        for (var handling : handlers.values()) if (handling.replies() != null) all.add(handling.replies());
-        if (!all.isEmpty()) all.add(NothingToUndo.class);
-        return all;
+        return handlers.answers();
     }
 
     /** Returns the handlers by the type for which they were added. */
     Map<Class<?>, Handling> handlings() {
-        var replying = new LinkedHashMap<Class<?>, Handling>();
-        var shared = new IdentityHashMap<Handling, Handling>(); // by a parent and its subtypes
-        handlers.forEach((type, handling) ->
-                replying.put(type, shared.computeIfAbsent(handling, each -> each.replyingTo(reach.replies()))));
-        return replying;
+        return handlers.replyingTo(reach.replies());
     }
 
     @Override
@@ -483,7 +409,7 @@ public final class QueueSubscription implements Subscription {
     @Override
     public int batch() {
         if (settings.batch() > 0) return settings.batch();
-        return takesLists() ? LARGEST_BATCH : 1;
+        return handlers.takesLists() ? LARGEST_BATCH : 1;
     }
 
     @Override
@@ -520,6 +446,6 @@ public final class QueueSubscription implements Subscription {
 
     /** Returns the types that have a handler here. */
     public MessageTypes types() {
-        return reach.bindings().known().resolve(handlers.keySet());
+        return reach.bindings().known().resolve(handled());
     }
 }

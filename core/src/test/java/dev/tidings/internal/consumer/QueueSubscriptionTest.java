@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SubscriptionTest {
+class QueueSubscriptionTest {
 
     @EventType("user.created")
     record UserCreated(String email) {}

@@ -1,0 +1,86 @@
+package dev.tidings.internal.consumer;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.BatchHandler;
+import dev.tidings.MessageHandler;
+import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.internal.consumer.pipeline.AllowedReplies;
+import dev.tidings.internal.consumer.pipeline.Handling;
+import dev.tidings.internal.consumer.pipeline.NothingToUndo;
+import dev.tidings.internal.consumer.pipeline.PatternHandlings;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The handlers of one subscription, for types and for patterns. */
+record DeclaredHandlers(Map<Class<?>, Handling> byType, PatternHandlings byPattern) {
+
+    static final DeclaredHandlers NONE = new DeclaredHandlers(Map.of(), PatternHandlings.NONE);
+
+    DeclaredHandlers {
+        byType = Map.copyOf(byType);
+    }
+
+    Handling of(Class<?> type) {
+        return requireNonNull(byType.get(type));
+    }
+
+    DeclaredHandlers with(Class<?> type, Handling handling) {
+        var more = new LinkedHashMap<>(byType);
+        more.put(type, handling);
+        return new DeclaredHandlers(more, byPattern);
+    }
+
+    DeclaredHandlers with(String queue, RoutePattern pattern, Handling handling) {
+        return new DeclaredHandlers(byType, byPattern.with(queue, pattern, handling));
+    }
+
+    DeclaredHandlers and(String queue, PatternHandlings more) {
+        return new DeclaredHandlers(byType, byPattern.and(queue, more));
+    }
+
+    DeclaredHandlers replacing(Handling old, Handling next) {
+        var all = new LinkedHashMap<>(byType);
+        all.replaceAll((type, each) -> each.equals(old) ? next : each);
+        return new DeclaredHandlers(all, byPattern);
+    }
+
+    DeclaredHandlers around(
+            UnaryOperator<MessageHandler<?>> wrapping, @Nullable UnaryOperator<BatchHandler<?>> ofLists) {
+        var wrapped = new LinkedHashMap<Class<?>, Handling>();
+        byType.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping, ofLists)));
+        return new DeclaredHandlers(wrapped, byPattern.around(wrapping));
+    }
+
+    Map<Class<?>, Handling> replyingTo(AllowedReplies replies) {
+        var replying = new LinkedHashMap<Class<?>, Handling>();
+        var shared = new IdentityHashMap<Handling, Handling>(); // by a parent and its subtypes
+        byType.forEach((type, handling) ->
+                replying.put(type, shared.computeIfAbsent(handling, each -> each.replyingTo(replies))));
+        return replying;
+    }
+
+    Set<Class<?>> answers() {
+        var all = new LinkedHashSet<Class<?>>();
+        for (var handling : byType.values()) if (handling.replies() != null) all.add(handling.replies());
+        if (!all.isEmpty()) all.add(NothingToUndo.class);
+        return all;
+    }
+
+    boolean takesLists() {
+        return byType.values().stream().anyMatch(Handling::takesLists);
+    }
+
+    boolean takesSingleMessages() {
+        return !byPattern.patterns().isEmpty() || !byType.values().stream().allMatch(Handling::takesLists);
+    }
+
+    boolean hasIntents() {
+        return byType.values().stream().anyMatch(Handling::intends);
+    }
+}
