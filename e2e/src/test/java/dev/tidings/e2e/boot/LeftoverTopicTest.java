@@ -53,8 +53,14 @@ class LeftoverTopicTest {
         }
     }
 
+    @Test
+    @Tag("sample")
+    void a_topic_without_any_right_stops_no_other() throws Exception {
+        the_permitted_topic_flows_and_the_other_is_reported_until_a_grant_or_an_unbind(false, false);
+    }
+
     @ParameterizedTest
-    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    @CsvSource({"false, true", "true, false", "true, true"})
     void the_permitted_topic_flows_and_the_other_is_reported_until_a_grant_or_an_unbind(
             boolean mayDescribe, boolean grants) throws Exception {
         if (mayDescribe) kafka.grant(USER, AclOperation.DESCRIBE, ResourceType.TOPIC, left.exchange());

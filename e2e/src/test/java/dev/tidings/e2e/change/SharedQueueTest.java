@@ -50,6 +50,17 @@ class SharedQueueTest {
         }
 
         @Test
+        @Tag("sample")
+        void two_stores_on_one_queue_name_each_other() {
+            var time = new FastTime(10); // a report needs two polls, which take half a minute
+            var first = bank.start(bank.builder().environment(time), queueIn(bank, "same"), meant());
+            var stranger = copy.start(bank.builder().environment(time), queueIn(copy, "same"), meant());
+
+            awaitNamed(first, copy);
+            awaitNamed(stranger, bank);
+        }
+
+        @Test
         void each_names_the_other_until_one_follows_the_remedy() throws Exception {
             shareAndPart(bank::builder);
         }
@@ -191,7 +202,7 @@ class SharedQueueTest {
             await().untilAsserted(() -> assertThat(renamed.troubles()).isEmpty());
         }
 
-        private void awaitNamed(Tidings instance, Bank other) {
+        void awaitNamed(Tidings instance, Bank other) {
             await().atMost(Patience.OF_CONTRACTS)
                     .untilAsserted(() -> assertThat(instance.troubles())
                             .filteredOn(each -> each.code().equals(CODE))
