@@ -26,6 +26,13 @@ create table service_binding (
     PRIMARY KEY (source, queue, type, exchange, routing_key)
 );
 
+-- The bindings and positions of this service's queues on Kafka (ADR 42). Other transports leave it empty.
+create table service_broker_note (
+    key   text not null,
+    value text not null,
+    PRIMARY KEY (key)
+);
+
 -- What a running instance declares. It renews the row every ten seconds, and deletes it when it stops.
 create table service_declaration (
     -- Its name in outbox_relay.

@@ -44,7 +44,8 @@ public final class Migrations {
             "V22__saga_wait.sql",
             "V23__trends.sql",
             "V24__active_relay.sql",
-            "V25__changes.sql");
+            "V25__changes.sql",
+            "V26__broker_notes.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -1,5 +1,6 @@
 package dev.tidings.postgres;
 
+import dev.tidings.internal.change.BrokerNotes;
 import dev.tidings.internal.change.ChangeRecords;
 import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
@@ -14,7 +15,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Rows of the {@link #TABLES}. The driver sends all statements of a call at once, as one transaction. So an instance
  * that hangs holds no lock.
  */
-final class PostgresServiceRecords implements ServiceRecords, ChangeRecords.Source {
+final class PostgresServiceRecords implements ServiceRecords, ChangeRecords.Source, BrokerNotes.Source {
 
     /** A service runs without rights on these tables. */
     static final List<String> TABLES =
@@ -97,6 +98,11 @@ final class PostgresServiceRecords implements ServiceRecords, ChangeRecords.Sour
                 return statement.execute();
             }
         });
+    }
+
+    @Override
+    public BrokerNotes brokerNotes() {
+        return new PostgresBrokerNotes(database, schema);
     }
 
     @Override

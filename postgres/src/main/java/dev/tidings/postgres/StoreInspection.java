@@ -78,7 +78,8 @@ public final class StoreInspection {
             "service_revision",
             "service_declaration",
             "service_link",
-            "service_dropped");
+            "service_dropped",
+            PostgresBrokerNotes.TABLE);
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """

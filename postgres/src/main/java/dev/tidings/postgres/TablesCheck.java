@@ -120,6 +120,7 @@ final class TablesCheck {
         needed.removeAll(PostgresServiceRecords.TABLES);
         needed.removeAll(PostgresTrends.TABLES);
         needed.removeAll(PostgresChanges.TABLES);
+        needed.remove(PostgresBrokerNotes.TABLE);
         try (var statement = connection.prepareStatement(schema.in(NOT_ALLOWED))) {
             statement.setArray(1, SqlArrays.of(connection, "text", needed, table -> table));
             statement.setArray(2, SqlArrays.of(connection, "text", Migrations.functions(), function -> function));

@@ -15,6 +15,7 @@ import dev.tidings.Subscription;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.KeepAlive;
+import dev.tidings.internal.change.HostedService;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.Inheritance;
 import dev.tidings.internal.eventstore.EventEngine;
@@ -120,6 +121,7 @@ public final class Assembly {
         var subscriptions = new ArrayList<Subscription>(application.subscriptions());
         if (sagas != null) subscriptions.addAll(sagas.subscriptions());
         subscriptions.replaceAll(each -> Inheritance.resolve(each, types, format, broker));
+        HostedService.introduce(broker, store, subscriptions);
         var inbox = store == null ? null : new LinkedInbox(store.inbox());
         this.consumers = newConsumers(subscriptions, inbox, listeners);
         var projections = newEventEngine(types);

@@ -252,7 +252,7 @@ public final class QueueSubscription implements Subscription {
         return with(settings.bare(bareRules().always()));
     }
 
-    BareRules bareRules() {
+    public BareRules bareRules() {
         return settings.bare();
     }
 

@@ -14,7 +14,7 @@ public final class OldTables {
     private static final int BEFORE_CHANGES = 24;
 
     private static final Set<String> OF_CHANGES =
-            Set.of("service_revision", "service_declaration", "service_link", "service_dropped");
+            Set.of("service_revision", "service_declaration", "service_link", "service_dropped", "service_broker_note");
 
     private OldTables() {}
 

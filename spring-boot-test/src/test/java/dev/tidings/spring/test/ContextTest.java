@@ -142,6 +142,7 @@ class ContextTest {
                         "recurrence",
                         "saga_wait_step",
                         "service_binding",
+                        "service_broker_note",
                         "service_declaration",
                         "service_dropped",
                         "service_instance",

@@ -66,6 +66,13 @@ public record BareRules(
         return new BareRules(type, id, subject, more, isAlways, isTolerant, inherited);
     }
 
+    /** Returns whether a foreign record may get its position as its id. Tombstones and types without a class do. */
+    public boolean usePositions(Set<RoutePattern> patterns) {
+        return Place.messageId().equals(id)
+                || patterns.stream()
+                        .anyMatch(each -> type != null || each.pattern().equals(ForeignRecords.TOMBSTONE_TYPE));
+    }
+
     public BareRules always() {
         return new BareRules(type, id, subject, sources, true, isTolerant, inherited);
     }
