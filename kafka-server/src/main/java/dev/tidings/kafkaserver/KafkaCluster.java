@@ -20,7 +20,10 @@ public final class KafkaCluster implements AutoCloseable {
         this.nodes = nodes;
     }
 
-    /** @param ports gives a free port for the clients of each node, and then one for each controller */
+    /**
+     * @param directory its folder {@code plugins} is on the class path of the nodes
+     * @param ports gives a free port for the clients of each node, and then one for each controller
+     */
     public static Builder at(Path directory, IntSupplier ports) {
         return new Builder(directory.toAbsolutePath(), ports);
     }

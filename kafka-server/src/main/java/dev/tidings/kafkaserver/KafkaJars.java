@@ -19,15 +19,24 @@ final class KafkaJars {
 
     private KafkaJars() {}
 
-    static synchronized String classPath() throws IOException, InterruptedException {
+    static String classPath() throws IOException, InterruptedException {
+        return classPath("kafka_2.13", VERSION);
+    }
+
+    static String classPathOfMirrorMaker() throws IOException, InterruptedException {
+        return classPath("connect-mirror", VERSION + "-mirror");
+    }
+
+    private static synchronized String classPath(String artifact, String folder)
+            throws IOException, InterruptedException {
         var own = ownCode();
         var directory =
-                Files.createDirectories(targetAbove(own).resolve("kafka").resolve(VERSION));
+                Files.createDirectories(targetAbove(own).resolve("kafka").resolve(folder));
         var jars = directory.resolve("lib");
         try (var lock =
                 FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock(); // against other JVMs; it ends with the channel
-            if (!Files.isDirectory(jars)) Files.move(download(directory), jars);
+            if (!Files.isDirectory(jars)) Files.move(download(artifact, directory), jars);
         }
         return jars + "/*" + File.pathSeparator + own;
     }
@@ -46,12 +55,18 @@ final class KafkaJars {
         return Path.of("target").toAbsolutePath();
     }
 
-    private static Path download(Path directory) throws IOException, InterruptedException {
+    private static Path download(String artifact, Path directory) throws IOException, InterruptedException {
         try (var pom = requireNonNull(KafkaJars.class.getResourceAsStream("server-pom.xml"))) {
             Files.write(directory.resolve("pom.xml"), pom.readAllBytes());
         }
         var log = directory.resolve("download.log");
-        var command = new ProcessBuilder("mvn", "-B", COPY, "-Dkafka.version=" + VERSION, "-DoutputDirectory=partial")
+        var command = new ProcessBuilder(
+                        "mvn",
+                        "-B",
+                        COPY,
+                        "-Dkafka.artifact=" + artifact,
+                        "-Dkafka.version=" + VERSION,
+                        "-DoutputDirectory=partial")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());

@@ -3,6 +3,7 @@ package dev.tidings.kafkaserver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +79,12 @@ public final class KafkaNode {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(JVM_OPTIONS);
             command.addAll(jvmOptions);
-            command.addAll(List.of("-cp", KafkaJars.classPath(), NodeMain.class.getName(), file.toString(), CLUSTER));
+            command.addAll(List.of(
+                    "-cp",
+                    KafkaJars.classPath() + File.pathSeparator + directory.resolveSibling("plugins"),
+                    NodeMain.class.getName(),
+                    file.toString(),
+                    settings.getProperty("cluster.id", CLUSTER)));
             process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))

@@ -20,7 +20,7 @@ final class NodeMain {
     }
 
     /** The system closes the pipe even if the parent is killed. */
-    private static void endWithParent() {
+    static void endWithParent() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
