@@ -3,10 +3,14 @@ package dev.tidings.cli;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.kafka.internal.KafkaOperations;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.access.DatabaseAccess;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.postgres.StoreInspection;
 import dev.tidings.spi.Topology;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -30,6 +34,7 @@ import picocli.CommandLine.Spec;
             "  TIDINGS_BROKER_KAFKA_SERVERS  host:9092, several separated by commas",
             "  TIDINGS_BROKER_KAFKA_CONFIG   a file of client properties, for TLS and SASL",
             "  TIDINGS_BROKER_KAFKA_PREFIX   the services' prefix of topics. Default: tidings",
+            "  TIDINGS_DATABASE_URL          for a service without rights on tidings.bindings",
             "",
             "More: docs/operations/kafka.md"
         })
@@ -97,12 +102,34 @@ final class KafkaCommand {
         return decide(kafka -> kafka.removeQueue(queue, abandonsUnread));
     }
 
+    private KafkaOperations.Outcome outcomeOf(Function<KafkaOperations, KafkaOperations.Outcome> decision)
+            throws UnreachableException {
+        var kafka = KafkaAccess.of(environment);
+        if (environment.databaseUrl() == null) return kafka.once(decision);
+        try (var access = DatabaseAccess.of(environment)) {
+            return kafka.with(() -> servicesIn(access)).once(decision);
+        }
+    }
+
+    /** A queue in the shared topic needs no database. */
+    private List<Service> servicesIn(DatabaseAccess access) {
+        try {
+            var database = access.reachable();
+            return StoreInspection.schemas(database).stream()
+                    .map(schema -> new Service(schema, database, schema))
+                    .toList();
+        } catch (UnreachableException e) {
+            spec.commandLine().getErr().println(Printable.of("Going on without " + e.address() + ": " + e.reason()));
+            return List.of();
+        }
+    }
+
     private int decide(Function<KafkaOperations, KafkaOperations.Outcome> decision) {
         var command = spec.commandLine().getParseResult().asCommandLineList().getLast();
         if (environment.kafkaServers() == null)
             throw new ParameterException(command, "This needs Kafka: set " + EnvironmentVariables.KAFKA_SERVERS + ".");
         try {
-            var outcome = KafkaAccess.of(environment).once(decision);
+            var outcome = outcomeOf(decision);
             (outcome.isDone() ? command.getOut() : command.getErr()).println(Printable.of(outcome.text()));
             return outcome.isDone() ? Exit.DONE : Exit.NOT_SO;
         } catch (UnreachableException e) {

@@ -21,6 +21,16 @@ record Checkpoint(long offset, long mark, List<Range> settled) {
     /** Offsets from one up to before the other. */
     record Range(long from, long to) {}
 
+    /** The topic and the offset for which a commit was made. A mirror translates the offset, and copies the metadata. */
+    record Origin(String topicId, String offset) {
+
+        /** Returns null for the commit of another program or a person. */
+        static @Nullable Origin of(OffsetAndMetadata committed) {
+            var words = committed.metadata().split(" ", 4);
+            return words.length == 4 && isOwn(committed) ? new Origin(words[1], words[2]) : null;
+        }
+    }
+
     static Checkpoint at(long offset) {
         return new Checkpoint(offset, offset, List.of());
     }

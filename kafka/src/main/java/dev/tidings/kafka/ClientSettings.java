@@ -14,6 +14,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -141,10 +142,14 @@ final class ClientSettings {
     }
 
     KafkaConsumer<byte[], byte[]> newMember(String group) {
+        return newMember(group, new ByteArrayDeserializer());
+    }
+
+    KafkaConsumer<byte[], byte[]> newMember(String group, Deserializer<byte[]> keys) {
         var all = named(
                 consumer, group + tags.of(group).map(tag -> "-" + tag.text()).orElse(""));
         all.put("group.id", group);
-        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return new KafkaConsumer<>(all, keys, new ByteArrayDeserializer());
     }
 
     /** Returns a consumer without a group. */

@@ -30,7 +30,7 @@ final class Cluster implements AutoCloseable {
         this.admin = new OnDemand<>(settings::newAdmin, client -> client.close(Duration.ZERO));
         this.producer = new OnDemand<>(settings::newProducer, client -> client.close(Duration.ofSeconds(2)));
         this.topics = new Topics(admin, layout.createsTopics());
-        this.registryLog = new RegistryLog(layout.registry().name(), settings, producer);
+        this.registryLog = new RegistryLog(new RegistryTopic(layout.registry().name(), settings, producer));
         this.registry = new Registry(registryLog);
     }
 
@@ -76,7 +76,10 @@ final class Cluster implements AutoCloseable {
         var names = new ArrayList<>(registry.topicsOf(queue));
         topics.lookUpOnce(names);
         names.removeIf(topic -> skips.test(queue, topic));
-        names.add(layout.topicOf(queue));
+        var own = layout.topicOf(queue);
+        topics.lookUpOnce(List.of(own));
+        // A queue that gets only events needs no right on a topic of its own.
+        if (!topics.isUnreadable(own) || (registryLog.isShared() && registry.hasTopic(own))) names.add(own);
         return topics.existing(names);
     }
 

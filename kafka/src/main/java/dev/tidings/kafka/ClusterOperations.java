@@ -1,5 +1,6 @@
 package dev.tidings.kafka;
 
+import dev.tidings.internal.change.BrokerNotes;
 import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.spi.Topology;
@@ -19,11 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class ClusterOperations implements KafkaOperations {
     private final Cluster cluster;
     private final Registry registry;
+    private final OperatorRegistry places;
     private final Lags lags;
     private final Set<String> declaredTopics;
 
     /** @param declaredTopics a live view */
-    ClusterOperations(Cluster cluster, Set<String> declaredTopics) {
+    ClusterOperations(Cluster cluster, Set<String> declaredTopics, Supplier<List<BrokerNotes>> services) {
+        this.places = new OperatorRegistry(cluster, services);
         this.cluster = cluster;
         this.registry = cluster.registry();
         this.lags = new Lags(cluster);
@@ -32,16 +35,18 @@ final class ClusterOperations implements KafkaOperations {
 
     @Override
     public State read(Collection<String> queues) {
-        return afterRefresh(() -> survey(
-                queues.stream()
-                        .flatMap(queue -> withDeadLetters(queue).stream())
-                        .toList(),
-                declaredTopics));
+        return after(
+                places::openAll,
+                () -> survey(
+                        queues.stream()
+                                .flatMap(queue -> withDeadLetters(queue).stream())
+                                .toList(),
+                        declaredTopics));
     }
 
     @Override
     public State readAll() {
-        return afterRefresh(() -> survey(registry.queues(), registry.topics()));
+        return after(places::openAll, () -> survey(registry.queues(), registry.topics()));
     }
 
     private State survey(Collection<String> queues, Set<String> topics) {
@@ -63,7 +68,7 @@ final class ClusterOperations implements KafkaOperations {
 
     @Override
     public Outcome acceptPartitions(String name) {
-        return afterRefresh(() -> {
+        return after(places::openShared, () -> {
             cluster.topics().lookUp(List.of(name));
             var topic = cluster.topics().known(name);
             if (topic == null)
@@ -116,14 +121,15 @@ final class ClusterOperations implements KafkaOperations {
             if (objection != null) return refused(objection);
             groups.forEach(cluster::removeQueue);
             var topics = groups.keySet().stream().map(cluster.layout()::topicOf).collect(Collectors.joining(" and "));
-            return done("Removed the queue " + queue + ". You can now delete " + topics + " with Kafka's tools.");
+            return done("Removed the queue " + queue + ". You can now delete " + topics
+                    + " with Kafka's tools, if they exist.");
         });
     }
 
     @Override
     public QueueAdmin queueAdmin() {
         cluster.state().started();
-        return afterRefresh(() -> new KafkaQueueAdmin(cluster, new Supervisor(cluster)));
+        return after(() -> places.openFor(queue -> true), () -> new KafkaQueueAdmin(cluster, new Supervisor(cluster)));
     }
 
     /** A member that still needs a binding would skip records until its instance has declared the binding again. */
@@ -149,19 +155,14 @@ final class ClusterOperations implements KafkaOperations {
     }
 
     private Outcome onQueue(String queue, Supplier<Outcome> decision) {
-        return afterRefresh(
+        return after(
+                () -> places.openFor(queue::equals),
                 () -> registry.hasQueue(queue) ? decision.get() : refused("The queue " + queue + " does not exist."));
     }
 
-    private <T> T afterRefresh(Supplier<T> work) {
-        var name = cluster.layout().registry().name();
+    private <T> T after(Runnable opening, Supplier<T> work) {
         try {
-            cluster.topics().lookUp(List.of(name));
-            if (cluster.topics().known(name) == null)
-                throw new Failure(
-                        cluster.topics().isMissing(name) ? Failure.Kind.PREFIX : Failure.Kind.RIGHTS,
-                        "topic " + name + ": " + cluster.topics().whyAbsent(name));
-            cluster.registryLog().refresh();
+            opening.run();
             return work.get();
         } catch (KafkaException e) { // not as the cause: it may quote a password
             throw new Failure(

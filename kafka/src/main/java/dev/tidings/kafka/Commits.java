@@ -2,6 +2,7 @@ package dev.tidings.kafka;
 
 import dev.tidings.BrokerStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class Commits {
         committed.putAll(changes);
         dispatcher.change(() -> checkpoints.forEach((partition, checkpoint) -> partition.marked(checkpoint.mark())));
         changes.forEach((partition, change) -> {
-            if (change.copies().isOver()) copy(partition, change.checkpoint());
+            if (change.copies().isOver()) copy(partition, change.checkpoint(), false);
         });
     }
 
@@ -83,7 +84,8 @@ final class Commits {
     void handOver(Collection<Partition> partitions) {
         var checkpoints = new HashMap<Partition, Checkpoint>();
         for (var partition : partitions) checkpoints.put(partition, dispatcher.read(() -> partition.checkpoint(0)));
-        if (isCommitted(checkpoints)) checkpoints.forEach(this::copy);
+        if (isCommitted(checkpoints))
+            checkpoints.forEach((partition, last) -> copy(partition, last, last.equals(Checkpoint.at(last.offset()))));
     }
 
     void forget(Collection<Partition> partitions) {
@@ -104,8 +106,9 @@ final class Commits {
         }
     }
 
-    private void copy(Partition partition, Checkpoint checkpoint) {
+    private void copy(Partition partition, Checkpoint checkpoint, boolean isLast) {
+        var copy = new Registry.Copy(checkpoint.offset(), Instant.now(), isLast);
         if (!(cluster.state().status() instanceof BrokerStatus.Disconnected))
-            cluster.registry().copy(queue, partition.topic(), partition.id().partition(), checkpoint.offset());
+            cluster.registry().copy(queue, partition.topic(), partition.id().partition(), copy);
     }
 }

@@ -3,6 +3,7 @@ package dev.tidings.kafka;
 import dev.tidings.BrokerCondition;
 import java.time.Duration;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps this instance in the group of a queue while it consumes. Otherwise the other instances get its partitions. */
@@ -50,8 +51,10 @@ final class GroupReader extends QueueReader {
                 ? cluster.sourcesOf(queue, supervisor::isForbiddenLeftover)
                 : Set.<Topic>of();
         reportLeftovers();
-        if (member != null && member.reads(sources)) return;
+        boolean mayRead = supervisor.starts().areRecorded(queue, sources);
+        if (mayRead && member != null && member.reads(sources)) return;
         leave();
+        if (!mayRead) return;
         if (!sources.isEmpty()) member = new Member(queue, supervisor.isOrdered(queue), sources, dispatcher, cluster);
         else if (!isDeclaring) report("the queue has no topic", "Declare the queue, and provide its topics.");
     }
@@ -84,8 +87,9 @@ final class GroupReader extends QueueReader {
 
     @Override
     String rights() {
-        return "Grant Read on the group " + queue + ", on the topic "
-                + cluster.layout().topicOf(queue) + " and on "
-                + cluster.registry().topicsOf(queue) + ".";
+        var topics = new TreeSet<>(cluster.registry().topicsOf(queue));
+        var own = cluster.layout().topicOf(queue);
+        if (cluster.registry().hasTopic(own)) topics.add(own);
+        return "Grant Read on the group " + queue + " and on the topics " + topics + ".";
     }
 }

@@ -3,6 +3,8 @@ package dev.tidings.kafka;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
+import dev.tidings.internal.change.BrokerNotes;
+import dev.tidings.internal.change.HostedService;
 import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.internal.sharing.QueueReaders;
 import dev.tidings.internal.sharing.ReaderTags;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
@@ -152,13 +155,14 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
     }
 
     @Override
-    public KafkaOperations operations() {
-        return new ClusterOperations(new Cluster(cluster.settings(), cluster.layout()), declaredTopics);
+    public KafkaOperations operations(Supplier<List<BrokerNotes>> services) {
+        return new ClusterOperations(new Cluster(cluster.settings(), cluster.layout()), declaredTopics, services);
     }
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
         if (port == ReaderTags.class) return port.cast(cluster.settings().tags());
+        if (port == HostedService.Host.class) return port.cast((HostedService.Host) supervisor.keeper()::serve);
         if (port == QueueReaders.class) return port.cast(new GroupMembers(cluster));
         return port == QueueAdmin.class ? port.cast(new KafkaQueueAdmin(cluster, supervisor)) : null;
     }
@@ -179,7 +183,8 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
             if (phase == Phase.CLOSED) return;
             phase = Phase.CLOSED;
         }
-        long deadline = System.nanoTime() + (cluster.state().isConnected() ? READERS_END_WITHIN.toNanos() : 0);
+        boolean wasConnected = cluster.state().isConnected();
+        long deadline = System.nanoTime() + (wasConnected ? READERS_END_WITHIN.toNanos() : 0);
         cluster.state().stopped();
         supervisor.task().stop();
         var ending = List.copyOf(readers);
@@ -187,6 +192,7 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
         try {
             for (var reader : ending)
                 if (!reader.task.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()))) reader.task.interrupt();
+            if (wasConnected) supervisor.keeper().copyLast();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -100,7 +100,7 @@ final class KafkaQueueAdmin implements QueueAdmin {
             var heirs = added.stream()
                     .filter(each -> sourcesOf(each, removed).findAny().isPresent())
                     .toList();
-            if (heirs.isEmpty()) supervisor.start(queue, topic, Instant.now());
+            if (heirs.isEmpty()) supervisor.starts().begin(queue, topic, Instant.now());
             else if (lags.membersOf(queue) == 0)
                 inherit(queue, topic, queuesOf(heirs.stream().flatMap(each -> sourcesOf(each, removed))));
             else if (!heirs.stream().allMatch(this::isInEffect))
@@ -171,6 +171,8 @@ final class KafkaQueueAdmin implements QueueAdmin {
     private void refresh() {
         if (cluster.state().status() instanceof BrokerStatus.Stopped)
             throw new UnavailableException("The client of Kafka is stopped.");
+        if (!supervisor.keeper().isComplete())
+            throw new UnavailableException("The client of Kafka has not read its bindings yet.");
         cluster.registryLog().refresh();
     }
 
@@ -181,8 +183,12 @@ final class KafkaQueueAdmin implements QueueAdmin {
         if (Calls.isOutage(failure) || failure instanceof UnknownMemberIdException)
             return new UnavailableException(text);
         var remedy = failure instanceof AuthorizationException
-                ? " Grant " + rights + ", and Read and Write on the topics "
-                        + cluster.layout().prefix() + ".*."
+                ? " Grant " + rights
+                        + (cluster.registryLog().isShared()
+                                ? ", and Read and Write on the topic "
+                                        + cluster.layout().registry().name()
+                                : "")
+                        + "."
                 : " Correct this for Kafka at " + cluster.settings().servers() + ".";
         return new BrokerRefusalException(text + remedy, null);
     }

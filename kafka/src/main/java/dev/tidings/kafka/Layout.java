@@ -7,7 +7,7 @@ import java.util.TreeMap;
 record Layout(String prefix, String service, int partitions, boolean createsTopics) {
     private static final String HOUR = "3600000";
 
-    /** A topic as Tidings would create it. */
+    /** A topic with the settings that it cannot do without. */
     record Shape(String name, int partitions, Map<String, String> settings) {
         @Override
         public String toString() {
@@ -16,9 +16,8 @@ record Layout(String prefix, String service, int partitions, boolean createsTopi
         }
     }
 
-    /** Kafka never compacts the newest segment, and each start reads the whole topic. */
     Shape registry() {
-        return new Shape(prefix + ".bindings", 1, Map.of("cleanup.policy", "compact", "segment.ms", "14400000"));
+        return new Shape(prefix + ".bindings", 1, Map.of("cleanup.policy", "compact"));
     }
 
     Shape replies() {

@@ -40,7 +40,8 @@ final class Losses {
 
     private boolean isReplaced(Topic topic) {
         var startedOn = registry.startedOn(queue, topic.name());
-        return startedOn == null ? !registry.formerIds(topic).isEmpty() : !startedOn.equals(topic.id());
+        if (startedOn == null) return !registry.formerIds(topic).isEmpty();
+        return !startedOn.equals(topic.id()) && !registry.isElsewhere(topic, startedOn);
     }
 
     /** The trouble counts 1 if no number is known. */

@@ -35,6 +35,7 @@ final class Member implements ConsumerRebalanceListener {
     private final Dispatcher dispatcher;
     private final Cluster cluster;
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final TopicGuard guard;
     private final Commits commits;
     private final Barrier barrier;
     private final Map<TopicPartition, Partition> owned = new HashMap<>();
@@ -48,7 +49,8 @@ final class Member implements ConsumerRebalanceListener {
         this.dispatcher = dispatcher;
         this.cluster = cluster;
         for (var topic : sources) topics.put(topic.name(), topic);
-        this.consumer = cluster.settings().newMember(queue);
+        this.guard = new TopicGuard(cluster.topics(), sources);
+        this.consumer = cluster.settings().newMember(queue, guard);
         this.commits = new Commits(queue, consumer, dispatcher, cluster);
         this.barrier = new Barrier(
                 queue,
@@ -74,6 +76,7 @@ final class Member implements ConsumerRebalanceListener {
         try {
             accept(consumer.poll(throttle(fenced)));
         } catch (OffsetOutOfRangeException e) {
+            guard.check();
             unlessOutage(() -> skipLost(e));
         }
         if (positions.isOver()) unlessOutage(this::notePositions);
@@ -102,6 +105,7 @@ final class Member implements ConsumerRebalanceListener {
     }
 
     private void accept(ConsumerRecords<byte[], byte[]> records) {
+        if (!records.isEmpty()) guard.check();
         var filter = new BindingFilter(queue, cluster);
         for (var id : records.partitions()) {
             var partition = requireNonNull(owned.get(id), "records of a partition that is not assigned");
@@ -183,6 +187,7 @@ final class Member implements ConsumerRebalanceListener {
     public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
         isWorking = true;
         if (assigned.isEmpty()) return;
+        guard.check();
         var committed = consumer.committed(Set.copyOf(assigned), ClientSettings.PATIENCE);
         for (var id : assigned) {
             var checkpoint = cluster.registry().checkpoint(queue, topicOf(id), id.partition(), committed.get(id));

@@ -42,7 +42,7 @@ final class Publishing {
         try {
             var name = message.exchange().isEmpty() ? topicOfQueue(message.routingKey()) : message.exchange();
             if (name == null) return unroutable(message);
-            var topic = cluster.topics().find(name);
+            var topic = topicFor(message, name);
             if (topic == null)
                 return completedFuture(new PublishOutcome.Refused(
                         "topic " + name + ": " + cluster.topics().whyAbsent(name)));
@@ -57,7 +57,23 @@ final class Publishing {
         }
     }
 
-    private static CompletionStage<PublishOutcome> unroutable(OutgoingMessage message) {
+    /** Most queues never get a message straight to them, so their topics wait for the first one. */
+    private @Nullable Topic topicFor(OutgoingMessage message, String name) {
+        var queue = message.routingKey();
+        if (message.exchange().isEmpty()
+                && registry.hasQueue(queue)
+                && cluster.topics().known(name) == null)
+            cluster.topics()
+                    .provide(List.of(cluster.layout()
+                            .queue(queue, !registry.topicsOf(queue).isEmpty())));
+        return cluster.topics().find(name);
+    }
+
+    private CompletionStage<PublishOutcome> unroutable(OutgoingMessage message) {
+        if (!cluster.registryLog().isShared())
+            return completedFuture(new PublishOutcome.Refused(
+                    "the message needs a queue, and this service cannot see those of others. Provide the topic "
+                            + cluster.layout().registry() + ", and grant Read and Write on it"));
         return completedFuture(new PublishOutcome.Unroutable(message.exchange(), message.routingKey()));
     }
 

@@ -26,10 +26,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * topic TOPIC TOPIC-ID                        the number of partitions that publishers use
+ * home TOPIC TOPIC-ID                         the id of its cluster, and that of the shared topic if one is used
  * queue QUEUE
  * binding TOPIC QUEUE PATTERN
  * start QUEUE TOPIC                           TOPIC-ID, and the first offset of each partition
- * offset QUEUE TOPIC PARTITION                TOPIC-ID, and a copy of the committed offset
+ * offset QUEUE TOPIC PARTITION                TOPIC-ID, a copy of the committed offset, its time, and "last" or "open"
+ * mirrored QUEUE TOPIC                        TOPIC-ID; the commits for the original topic count there
  * unbound QUEUE TOPIC                         the group may have commits from a former start
  * lost QUEUE TOPIC PARTITION OFFSET           the number of lost records, 0 if unknown
  * temporary ADDRESS                           the time of renewal, the topic for replies, and pairs of TOPIC PATTERN
@@ -43,6 +45,9 @@ final class Registry {
 
     /** @param offset of the first lost record; -1 if the topic was deleted and created again */
     record Gap(TopicPartition partition, long offset) {}
+
+    /** @param isLast whether its member has left, and has delivered no record from the offset on */
+    record Copy(long offset, Instant time, boolean isLast) {}
 
     Registry(RegistryLog log) {
         this.log = log;
@@ -69,6 +74,34 @@ final class Registry {
         return log.below("topic").keySet().stream()
                 .map(key -> words(key).getFirst())
                 .collect(Collectors.toSet());
+    }
+
+    boolean hasTopic(String name) {
+        return !log.below(key("topic", name)).isEmpty();
+    }
+
+    /** Returns null if it is not recorded. */
+    @Nullable
+    String homeOf(String topic, String topicId) {
+        return log.get(key("home", topic, topicId));
+    }
+
+    void setHome(Collection<Topic> topics, String home) {
+        log.put(topics.stream()
+                .filter(topic ->
+                        !String.valueOf(homeOf(topic.name(), topic.id())).startsWith(home))
+                .collect(Collectors.toMap(topic -> key("home", topic.name(), topic.id()), topic -> home)));
+    }
+
+    /** Returns whether the topic with the former id is known to belong to another cluster. */
+    boolean isElsewhere(Topic topic, String formerId) {
+        var former = homeOf(topic.name(), formerId);
+        var current = homeOf(topic.name(), topic.id());
+        return former != null && current != null && !former.startsWith(current) && !current.startsWith(former);
+    }
+
+    void mirrored(String queue, Topic topic) {
+        log.put(Map.of(key("mirrored", queue, topic.name()), topic.id()));
     }
 
     /** Returns the ids of deleted topics of the same name. */
@@ -129,7 +162,9 @@ final class Registry {
 
     /** Also removes the copies of the offsets. */
     private void removeStart(String queue, String topic) {
-        remove(Stream.concat(Stream.of(key("start", queue, topic)), keysBelow("offset", queue, topic)));
+        remove(Stream.concat(
+                Stream.of(key("start", queue, topic), key("mirrored", queue, topic)),
+                keysBelow("offset", queue, topic)));
     }
 
     /** Removes the queue's own entry last, so that a second call can finish after a failure. */
@@ -148,8 +183,7 @@ final class Registry {
     }
 
     private void remove(Stream<String> keys) {
-        keys.map(key -> log.send(key, null)).toList().forEach(Calls::answer);
-        log.refresh();
+        log.remove(keys.collect(Collectors.toSet()));
     }
 
     private void putAbsent(Map<String, String> entries) {
@@ -220,7 +254,11 @@ final class Registry {
             log.refresh();
             if (!hasCopy(queue, topic, partition)) return null;
         }
-        return Checkpoint.of(committed, topic);
+        var checkpoint = Checkpoint.of(committed, topic);
+        if (checkpoint != null || committed == null) return checkpoint;
+        if (topic.id().equals(log.get(key("mirrored", queue, topic.name())))) return Checkpoint.at(committed.offset());
+        // The start may be the end of the topic, and nothing shows that the group has read so far.
+        return hasCopy(queue, topic, partition) ? null : Checkpoint.at(0);
     }
 
     /** Returns where a group goes on. */
@@ -247,11 +285,21 @@ final class Registry {
     }
 
     /** Copies a committed offset without waiting, because Kafka forgets those of a group without members. */
-    void copy(String queue, Topic topic, int partition, long offset) {
-        var key = key("offset", queue, topic.name(), partition);
-        var value = key(topic.id(), offset);
-        if (value.equals(log.get(key))) return;
-        var unused = log.send(key, value);
+    void copy(String queue, Topic topic, int partition, Copy copy) {
+        log.writeLater(
+                key("offset", queue, topic.name(), partition),
+                key(topic.id(), copy.offset(), copy.time(), copy.isLast() ? "last" : "open"));
+    }
+
+    /** Returns null if no member has copied its offset, or only one of preview 4. */
+    @Nullable
+    Copy copyOf(String queue, Topic topic, int partition) {
+        var words = offsetsIn(key("offset", queue, topic.name(), partition), topic);
+        if (words.size() < 3) return null;
+        return new Copy(
+                Long.parseLong(words.get(0)),
+                Instant.parse(words.get(1)),
+                words.get(2).equals("last"));
     }
 
     /** Sets the copy of an offset, and waits until it is stored. */
@@ -299,7 +347,7 @@ final class Registry {
     }
 
     void endTemporary(String address) {
-        var unused = log.send(key("temporary", address), null);
+        log.writeLater(key("temporary", address), null);
     }
 
     private static boolean isOlder(String temporary, Duration age) {

@@ -10,13 +10,10 @@ import dev.tidings.internal.change.Removal;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +24,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,26 +37,36 @@ final class Supervisor {
 
     private final Cluster cluster;
     private final Registry registry;
+    private final RegistryKeeper keeper;
+    private final Starts starts;
     private final BackgroundTask task;
     private final List<Declaration> pending = new CopyOnWriteArrayList<>();
     private final Map<Topology.Binding, Instant> wantedSince = new ConcurrentHashMap<>();
     private final ReentrantLock changing = new ReentrantLock(true);
     private volatile Topology wanted = Topology.empty();
 
-    // Only the task's thread uses these.
-    private final Interval fullLook = new Interval(FULL_LOOK);
-    private @Nullable String registryId;
+    private final Interval fullLook = new Interval(FULL_LOOK); // only for the task's thread
 
     private record Declaration(Topology topology, CompletableFuture<Void> done) {}
 
     Supervisor(Cluster cluster) {
         this.cluster = cluster;
         this.registry = cluster.registry();
+        this.keeper = new RegistryKeeper(cluster);
+        this.starts = new Starts(cluster, keeper);
         this.task = Calls.loop("tidings-kafka", this::pass);
     }
 
     BackgroundTask task() {
         return task;
+    }
+
+    RegistryKeeper keeper() {
+        return keeper;
+    }
+
+    Starts starts() {
+        return starts;
     }
 
     boolean isDeclaring() {
@@ -111,14 +117,15 @@ final class Supervisor {
     private Duration pass() {
         var asked = List.copyOf(pending); // before the topology is read
         try {
-            if (fullLook.isOver() || !asked.isEmpty() || !cluster.state().isConnected())
+            if (fullLook.isOver() || !asked.isEmpty() || !cluster.state().isConnected() || !keeper.isComplete())
                 exclusively(() -> answer(asked, repair(wanted)));
-            else cluster.registryLog().refresh();
+            else if (cluster.registryLog().isShared()) cluster.registryLog().refresh();
             cluster.state().resolve(CONNECTION);
             return BEAT;
         } catch (UnknownTopicOrPartitionException e) { // the nodes learn of a new topic one after another
             return SOON;
         } catch (KafkaException | ConfigurationException e) {
+            if (e instanceof KafkaException failure && keeper.evades(failure)) return SOON;
             var reason = Calls.reasonOf(e);
             if (e instanceof TimeoutException) {
                 if (!cluster.state().isConnected()) cluster.discardAdmin();
@@ -126,24 +133,32 @@ final class Supervisor {
             }
             cluster.state().disconnected(reason);
             if (Calls.isOutage(e)) return BEAT;
-            var condition = new BrokerCondition(
-                    CONNECTION,
-                    reason,
-                    e instanceof AuthorizationException
-                            ? rights()
-                            : "Correct this for Kafka at " + cluster.settings().servers() + ".");
+            var condition = new BrokerCondition(CONNECTION, reason, remedyFor(e));
             cluster.state().report(condition);
             asked.forEach(declared -> refuse(declared, condition.toString()));
             return FULL_LOOK;
         }
     }
 
+    private String remedyFor(RuntimeException failure) {
+        if (failure instanceof RegistryTable.Refused)
+            return "Grant the service's role select, insert, update and delete on it.";
+        return failure instanceof AuthorizationException
+                ? rights()
+                : "Correct this for Kafka at " + cluster.settings().servers() + ".";
+    }
+
     /** Returns the missing topics. */
     private Map<String, BrokerCondition> repair(Topology topology) {
-        var shapes = shapesOf(topology);
+        var needs = needsOf(topology);
+        var shapes = needs.topics();
+        var shared = cluster.layout().registry().name();
         cluster.topics().lookAgain();
+        // It knows topics by their ids. A new cluster would also give its id to another producer.
+        if (cluster.topics().takeReplacement()) cluster.producer().discard();
         var missing = cluster.topics().provide(shapes);
-        missing.keySet().removeAll(optionalTopics(topology));
+        needs.optionalTopics().stream().filter(cluster.topics()::isMissing).forEach(missing::remove);
+        if (!keeper.needsTopic()) missing.remove(shared);
         missing.values().forEach(cluster.state()::report);
         var present = new HashMap<String, Topic>();
         for (var shape : shapes) {
@@ -152,93 +167,42 @@ final class Supervisor {
             present.put(topic.name(), topic);
             cluster.state().resolve("topic " + topic.name());
         }
-        var own = present.remove(cluster.layout().registry().name());
-        if (own == null) {
-            cluster.state()
-                    .disconnected("the topic " + cluster.layout().registry().name() + " is missing");
+        present.remove(shared);
+        if (!keeper.open()) {
+            cluster.state().disconnected("the topic " + shared + " is missing");
             return missing;
         }
-        open(own);
         registry.addTopics(present.values());
-        bind(topology, present);
+        bind(topology);
         registry.addQueues(topology.queues().stream()
                 .filter(queue -> !missing.containsKey(cluster.layout().topicOf(queue)))
                 .toList());
+        keeper.copyLater();
         // Otherwise the relay could publish an event before the service's own queue is bound.
         if (topology.equals(wanted))
             cluster.state().connected(cluster.settings().servers());
         return missing;
     }
 
-    private List<Layout.Shape> shapesOf(Topology topology) {
-        var layout = cluster.layout();
-        var bound = boundQueues(topology);
-        var shapes = new ArrayList<>(List.of(layout.registry()));
-        for (var exchange : topology.exchanges()) shapes.add(layout.exchange(exchange));
-        for (var queue : topology.queues()) shapes.add(layout.queue(queue, bound.contains(queue)));
-        return shapes;
-    }
-
-    /** Nothing is usually sent straight to a bound queue, except for the signals of a saga. */
-    private List<String> optionalTopics(Topology topology) {
-        return boundQueues(topology).stream()
-                .filter(queue -> !(queue.startsWith("saga.") && isOrdered(queue)))
-                .map(cluster.layout()::topicOf)
-                .filter(cluster.topics()::isMissing)
-                .toList();
-    }
-
-    private static Set<String> boundQueues(Topology topology) {
-        return topology.bindings().stream().map(Topology.Binding::queue).collect(Collectors.toSet());
-    }
-
-    private void open(Topic topic) {
-        if (!topic.id().equals(registryId)) {
-            var policy = cluster.topics().setting(topic.name(), "cleanup.policy");
-            if (policy != null && !policy.equals("compact"))
-                throw new ConfigurationException("the topic " + topic.name() + " needs cleanup.policy=compact, because "
-                        + policy + " would drop bindings");
-            if (registryId != null) cluster.registryLog().restore();
-            registryId = topic.id();
-        }
-        cluster.registryLog().refresh();
+    private Needs needsOf(Topology topology) {
+        return new Needs(topology, cluster.layout(), keeper);
     }
 
     /** The patterns come before the start, so that no consumer reads a topic with only some of them. */
-    private void bind(Topology topology, Map<String, Topic> present) {
+    private void bind(Topology topology) {
         registry.addBindings(topology.bindings());
-        for (var binding : topology.bindings()) {
-            var topic = present.get(binding.exchange());
-            if (topic == null) continue;
-            var startedOn = registry.startedOn(binding.queue(), topic.name());
-            if (startedOn == null) start(binding.queue(), topic, requireNonNull(wantedSince.get(binding)));
-            else if (!startedOn.equals(topic.id())) startAgain(binding.queue(), topic);
-        }
-    }
-
-    /** Takes the offsets before it looks again. So if several instances write, each start precedes the first write. */
-    void start(String queue, Topic topic, Instant since) {
-        var offsets = cluster.settings().beginsWithOldest()
-                ? cluster.topics().beginnings(topic.partitions())
-                : cluster.topics().after(since, topic.partitions());
-        cluster.registryLog().refresh();
-        if (registry.startedOn(queue, topic.name()) == null) registry.start(queue, topic, offsets);
-    }
-
-    private void startAgain(String queue, Topic topic) {
-        log.error(
-                "topic was deleted and created again, queue={} topic={}; its unread records are lost",
-                queue,
-                topic.name());
-        registry.lost(queue, topic.partitions().getFirst(), -1, 0);
-        registry.start(queue, topic, Map.of());
+        var since = new HashMap<String, Map<String, Instant>>();
+        for (var binding : topology.bindings())
+            since.computeIfAbsent(binding.queue(), queue -> new HashMap<>())
+                    .putIfAbsent(binding.exchange(), requireNonNull(wantedSince.get(binding)));
+        starts.record(topology.queues(), since);
     }
 
     private void answer(List<Declaration> asked, Map<String, BrokerCondition> missing) {
         asked.forEach(declared -> {
             var own = new TreeMap<>(missing);
             own.keySet()
-                    .retainAll(shapesOf(declared.topology()).stream()
+                    .retainAll(needsOf(declared.topology()).topics().stream()
                             .map(Layout.Shape::name)
                             .toList());
             if (own.isEmpty()) {
@@ -261,17 +225,6 @@ final class Supervisor {
     }
 
     private String rights() {
-        var topology = wanted;
-        var read = new TreeSet<>(
-                topology.bindings().stream().map(Topology.Binding::exchange).toList());
-        var groups = topology.queues().stream()
-                .filter(queue -> !Layout.isDeadLetters(queue))
-                .sorted()
-                .toList();
-        return "The user needs Read and Write on the topics " + cluster.layout().prefix() + ".*, "
-                + (groups.isEmpty() ? "" : "Read on the topics " + read + " and the groups " + groups + ", ")
-                + "Describe on " + new TreeSet<>(topology.exchanges())
-                + ", and Write where it publishes. A broadcast needs Read on its topic, and requests need the topic "
-                + cluster.layout().replies() + ". Alerts need DescribeConfigs on all these topics.";
+        return needsOf(wanted).rights();
     }
 }

@@ -70,7 +70,10 @@ final class TemporaryReader extends QueueReader {
     private Set<Topic> topics() {
         return cluster.topics()
                 .existing(Stream.concat(
-                                Stream.of(replies.name()), bindings.stream().map(Topology.Binding::exchange))
+                                Stream.of(replies.name())
+                                        .filter(name -> bindings.isEmpty()
+                                                || !cluster.topics().isUnreadable(name)),
+                                bindings.stream().map(Topology.Binding::exchange))
                         .distinct()
                         .toList());
     }

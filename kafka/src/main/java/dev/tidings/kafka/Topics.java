@@ -3,21 +3,25 @@ package dev.tidings.kafka;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BrokerCondition;
+import dev.tidings.ConfigurationException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -28,7 +32,6 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,13 +40,14 @@ import org.slf4j.LoggerFactory;
 /** Looks topics up, remembers them, and creates them. Calls throw {@link KafkaException}. Thread-safe. */
 final class Topics {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
-    private static final int REPLICAS = 3;
 
     private final OnDemand<Admin> admin;
     private final boolean mayCreate;
     private final Map<String, Topic> known = new ConcurrentHashMap<>();
     private final Map<String, KafkaException> absent = new ConcurrentHashMap<>();
-    private final Set<String> onlyDescribed = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<AclOperation>> rights = new ConcurrentHashMap<>();
+    private final Map<String, String> lastIds = new ConcurrentHashMap<>();
+    private final AtomicBoolean hasReplacement = new AtomicBoolean();
 
     /** Tells the size of the cluster while a node restarts, because Kafka lists only the running ones. */
     private final AtomicInteger mostReplicas = new AtomicInteger();
@@ -90,7 +94,21 @@ final class Topics {
     }
 
     boolean isUnreadable(String name) {
-        return isHidden(name) || onlyDescribed.contains(name);
+        return lacks(AclOperation.READ, name);
+    }
+
+    boolean isUnwritable(String name) {
+        return lacks(AclOperation.WRITE, name);
+    }
+
+    private boolean lacks(AclOperation right, String name) {
+        var all = rights.getOrDefault(name, Set.of()); // empty if the server does not tell
+        return isHidden(name) || (all.contains(AclOperation.DESCRIBE) && !all.contains(right));
+    }
+
+    /** Returns whether a topic has got another id since the last call. */
+    boolean takeReplacement() {
+        return hasReplacement.getAndSet(false);
     }
 
     /** Returns whether the cluster has said that the topic does not exist. */
@@ -118,23 +136,17 @@ final class Topics {
         admin.get().describeTopics(names, withRights).topicNameValues().forEach((name, call) -> {
             try {
                 var found = Calls.answer(call);
-                var rights = found.authorizedOperations(); // null or empty if the server does not tell
-                if (rights != null && rights.contains(AclOperation.DESCRIBE) && !rights.contains(AclOperation.READ))
-                    onlyDescribed.add(name);
-                else onlyDescribed.remove(name);
-                known.put(
-                        name,
-                        new Topic(
-                                name,
-                                found.topicId().toString(),
-                                found.partitions().size()));
+                var id = found.topicId().toString();
+                rights.put(name, Objects.requireNonNullElse(found.authorizedOperations(), Set.of()));
+                known.put(name, new Topic(name, id, found.partitions().size()));
+                if (!id.equals(Objects.requireNonNullElse(lastIds.put(name, id), id))) hasReplacement.set(true);
                 absent.remove(name);
                 for (var partition : found.partitions())
                     mostReplicas.accumulateAndGet(partition.replicas().size(), Math::max);
             } catch (UnknownTopicOrPartitionException | AuthorizationException | InvalidTopicException e) {
                 absent.put(name, e);
                 known.remove(name);
-                onlyDescribed.remove(name);
+                rights.remove(name);
             }
         });
     }
@@ -167,36 +179,33 @@ final class Topics {
 
     private Map<String, String> create(List<Layout.Shape> shapes) {
         int running = Calls.answer(admin.get().describeCluster().nodes()).size();
-        int replicas = Math.min(REPLICAS, Math.max(running, mostReplicas.get()));
+        int replicas = Math.min(TopicCreation.WANTED_REPLICAS, Math.max(running, mostReplicas.get()));
         if (replicas == 0) throw new TimeoutException("no node is ready");
-        var refusals = new HashMap<String, String>();
-        var calls = admin.get()
-                .createTopics(
-                        shapes.stream().map(shape -> safe(shape, replicas)).toList())
-                .values();
-        calls.forEach((name, call) -> {
-            try {
-                Calls.answer(call);
-                log.info("created topic {}, replicas={}", name, replicas);
-            } catch (TopicExistsException e) {
-                log.debug("another instance has created topic {}", name);
-            } catch (ApiException e) {
-                if (Calls.isOutage(e)) throw e;
-                refusals.put(name, "Kafka does not create it: " + Calls.reasonOf(e));
-            }
-        });
-        lookUp(calls.keySet());
+        var refusals = new TopicCreation(admin.get(), replicas).create(shapes);
+        lookUp(shapes.stream().map(Layout.Shape::name).toList());
         return refusals;
     }
 
-    /** A confirmed record is on two nodes, or else on a disk. */
-    private static NewTopic safe(Layout.Shape shape, int replicas) {
-        var settings = new HashMap<>(shape.settings());
-        settings.putIfAbsent("cleanup.policy", "delete");
-        settings.put("max.message.bytes", Integer.toString(ClientSettings.LARGEST_RECORD));
-        if (replicas == REPLICAS) settings.put("min.insync.replicas", "2");
-        else settings.put("flush.messages", "1");
-        return new NewTopic(shape.name(), shape.partitions(), (short) replicas).configs(settings);
+    /**
+     * Corrects the registry's topic if it may. A server creates it with its defaults as soon as any producer asks for it.
+     *
+     * @throws ConfigurationException if the topic would drop entries
+     */
+    void requireCompacted(String name) {
+        var policy = setting(name, "cleanup.policy");
+        if (policy == null || policy.equals("compact")) return;
+        var flaw = "the topic " + name + " needs cleanup.policy=compact, because " + policy + " would drop bindings";
+        if (!mayCreate) throw new ConfigurationException(flaw);
+        var compact = new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
+        try {
+            Calls.answer(admin.get()
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), List.of(compact)))
+                    .all());
+            log.warn("{}; Tidings has set it", flaw);
+        } catch (ApiException e) {
+            throw Calls.isOutage(e) ? e : new ConfigurationException(flaw, e);
+        }
     }
 
     /** Returns null if the user may not read the settings of the topic. */

@@ -157,9 +157,27 @@ class KafkaBrokerTest {
     }
 
     @Test
+    void a_topic_for_bindings_with_the_defaults_of_the_server_becomes_compacted() {
+        var prefix = "own." + names.queue();
+        try (var cluster = SharedKafka.builder().cluster()) {
+            Calls.answer(cluster.admin()
+                    .createTopics(List.of(new NewTopic(prefix + ".bindings", 1, (short) 1)))
+                    .all());
+
+            try (var broker = broker(builder -> builder.prefix(prefix))) {
+                declared(broker, names.topology());
+            }
+
+            eventually()
+                    .until(() -> "compact".equals(cluster.topics().setting(prefix + ".bindings", "cleanup.policy")));
+        }
+    }
+
+    @Test
     void a_topic_for_bindings_that_would_expire_fails_the_start() {
         var prefix = "own." + names.queue();
-        try (var broker = SharedKafka.builder().prefix(prefix).build();
+        try (var broker =
+                        SharedKafka.builder().prefix(prefix).createTopics(false).build();
                 var admin = SharedKafka.admin()) {
             Calls.answer(admin.createTopics(List.of(new NewTopic(prefix + ".bindings", 1, (short) 1)))
                     .all());

@@ -51,7 +51,7 @@ class KafkaSecurityTest {
     private static final Pattern TOPIC = Pattern.compile("the topic (\\S+) \\(partitions: (\\d+)(.*?)\\)");
     private static final Pattern SETTING = Pattern.compile("([a-z.]+)=([\\w-]+)");
     private static final Pattern RIGHTS =
-            Pattern.compile("Read and Write on the topics (\\S+), Read on the topics \\[(.*?)]"
+            Pattern.compile("Read and Write on the topics \\[(.*?)], Read on the topics \\[(.*?)]"
                     + " and the groups \\[(.*?)], Describe on \\[(.*?)], and Write where it publishes");
 
     private final SecureKafka kafka = SecureKafka.shared();
@@ -113,7 +113,8 @@ class KafkaSecurityTest {
         grantRightsOf(error);
         assertThat(error).contains("A broadcast needs Read on its topic");
         kafka.grant("modest", AclOperation.READ, ResourceType.TOPIC, "gate.events");
-        for (var published : List.of("door.events", "gate.events", "key.commands"))
+        kafka.grant("modest", AclOperation.READ, ResourceType.TOPIC, "modest.replies.lodge");
+        for (var published : List.of("door.events", "gate.events", "key.commands", "modest.replies.lodge"))
             kafka.grant("modest", AclOperation.WRITE, ResourceType.TOPIC, published);
 
         try (var application = started(properties, subscriptions)) {

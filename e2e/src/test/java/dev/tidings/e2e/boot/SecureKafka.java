@@ -33,11 +33,13 @@ final class SecureKafka {
 
     static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 
-    private static final List<String> USERS = List.of(ROOT, "modest", "writer", "reader", "leaver");
+    private static final List<String> USERS =
+            List.of(ROOT, "modest", "writer", "reader", "leaver", "plain", "viewer", "grower", "host", "clerk");
     private static @Nullable SecureKafka shared;
 
     private final int port = FreePort.take();
     private final Authority authority;
+    private final String servers;
     private final Admin admin;
 
     private SecureKafka() throws Exception {
@@ -72,12 +74,18 @@ final class SecureKafka {
         var cluster = KafkaCluster.at(directory, List.of(plain, controller).iterator()::next)
                 .settings(id -> settings)
                 .start();
-        admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+        servers = cluster.bootstrapServers();
+        admin = Admin.create(Map.of("bootstrap.servers", servers));
     }
 
     static synchronized SecureKafka shared() throws Exception {
         if (shared == null) shared = new SecureKafka();
         return shared;
+    }
+
+    /** Returns the address for clients without a login, which have all rights. */
+    String servers() {
+        return servers;
     }
 
     int port() {

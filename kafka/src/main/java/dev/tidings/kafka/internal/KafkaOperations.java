@@ -1,6 +1,7 @@
 package dev.tidings.kafka.internal;
 
 import dev.tidings.Trouble;
+import dev.tidings.internal.change.BrokerNotes;
 import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +23,16 @@ public interface KafkaOperations extends AutoCloseable {
     interface Source {
         String servers();
 
-        /** Returns operations with the broker's settings and their own clients. The caller closes them. */
-        KafkaOperations operations();
+        /**
+         * Returns operations with the broker's settings and their own clients. The caller closes them.
+         *
+         * @param services the databases of services, for the queues that the shared topic lacks
+         */
+        KafkaOperations operations(Supplier<List<BrokerNotes>> services);
+
+        default KafkaOperations operations() {
+            return operations(List::of);
+        }
     }
 
     /**

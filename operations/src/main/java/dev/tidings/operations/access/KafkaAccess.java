@@ -3,10 +3,14 @@ package dev.tidings.operations.access;
 import static dev.tidings.operations.access.EnvironmentVariables.KAFKA_CONFIG;
 import static dev.tidings.operations.access.EnvironmentVariables.KAFKA_PREFIX;
 import static dev.tidings.operations.access.EnvironmentVariables.KAFKA_SERVERS;
+import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.change.BrokerNotes;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.KafkaOperations;
+import dev.tidings.operations.Service;
+import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,16 +20,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The address of a Kafka cluster, with the properties of its clients. It needs {@code tidings-kafka}, which is optional. */
 public final class KafkaAccess {
-    private final KafkaOperations.Source source;
+    private static final String OR_DATABASE =
+            " For a service that works without the shared topic, set " + EnvironmentVariables.DATABASE_URL + ".";
 
-    private KafkaAccess(KafkaOperations.Source source) {
+    private final KafkaOperations.Source source;
+    private final Supplier<List<Service>> services;
+
+    private KafkaAccess(KafkaOperations.Source source, Supplier<List<Service>> services) {
         this.source = source;
+        this.services = services;
     }
 
     /** Does not connect. Its errors repeat no value, because a secret may be in the wrong variable. */
@@ -43,7 +53,7 @@ public final class KafkaAccess {
                     .properties(propertiesIn(environment.kafkaConfig()));
             var prefix = environment.kafkaPrefix();
             if (prefix != null) builder.prefix(prefix);
-            return new KafkaAccess((KafkaOperations.Source) builder.build());
+            return new KafkaAccess((KafkaOperations.Source) builder.build(), List::of);
         } catch (ConfigurationException e) {
             throw new UnreachableException("Kafka " + servers, "a setting is wrong", String.valueOf(e.getMessage()));
         }
@@ -51,7 +61,7 @@ public final class KafkaAccess {
 
     /** Returns the access with the settings of an application's broker; null if the broker is wrapped. */
     public static @Nullable KafkaAccess of(Broker broker) {
-        return broker instanceof KafkaOperations.Source source ? new KafkaAccess(source) : null;
+        return broker instanceof KafkaOperations.Source source ? new KafkaAccess(source, List::of) : null;
     }
 
     /** Reads the file in the encoding of Kafka's own tools, so that one file serves both. */
@@ -71,13 +81,21 @@ public final class KafkaAccess {
                 .collect(Collectors.toMap(name -> name, properties::getProperty));
     }
 
+    /** Also finds the queues of these services if only their databases know them. */
+    public KafkaAccess with(Supplier<List<Service>> services) {
+        return new KafkaAccess(source, services);
+    }
+
     public String address() {
         return "Kafka " + source.servers();
     }
 
     /** Returns new operations, which connect at their first call. The caller closes them. */
     public KafkaOperations open() {
-        return source.operations();
+        return source.operations(() -> services.get().stream()
+                .map(each -> requireNonNull(BrokerNotes.of(
+                        PostgresStore.of(each.database(), each.store().schema()))))
+                .toList());
     }
 
     /** Connects for changes of queues. */
@@ -106,9 +124,10 @@ public final class KafkaAccess {
             case CONNECTION ->
                 "Start Kafka, or correct " + KAFKA_SERVERS + ". For TLS and SASL, check the file of " + KAFKA_CONFIG
                         + ".";
-            case RIGHTS -> "Grant the user the rights that docs/operations/kafka.md lists.";
+            case RIGHTS -> "Grant the user the rights that docs/operations/kafka.md lists." + OR_DATABASE;
             case PREFIX ->
-                "Start a service on this cluster, or set " + KAFKA_PREFIX + " to the prefix of the services.";
+                "Start a service on this cluster, or set " + KAFKA_PREFIX + " to the prefix of the services."
+                        + OR_DATABASE;
         };
         return new UnreachableException(address(), String.valueOf(failure.getMessage()), remedy);
     }

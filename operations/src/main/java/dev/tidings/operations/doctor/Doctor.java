@@ -29,6 +29,7 @@ public final class Doctor {
     private final InstantSource clock;
     private final Examination examination = new Examination();
     private final DatabaseChecks databaseChecks;
+    private List<Service> services = List.of();
 
     /**
      * The options of the operator.
@@ -104,7 +105,7 @@ public final class Doctor {
     private void lookAt(DataSource database) {
         databaseChecks.lookAtServer(database, clock);
         var there = examination.ask("database", () -> StoreInspection.schemas(database), List.<String>of());
-        var services = schemas(there).stream()
+        services = schemas(there).stream()
                 .map(schema -> new Service(schema, database, schema))
                 .toList();
         if (request.management() != null) databaseChecks.sharedQueues().expectManagement();
@@ -133,7 +134,8 @@ public final class Doctor {
             if (uri != null) return rabbit(BrokerAccess.of(uri));
             if (environment.kafkaServers() != null)
                 return inspect(KafkaInspection.of(
-                        KafkaAccess.of(environment), request.schemas().isEmpty()));
+                        KafkaAccess.of(environment).with(() -> services),
+                        request.schemas().isEmpty()));
             if (shared != null) return sharedDatabase(shared);
             return inspect(new PostgresInspection(() -> found, request.schemas()));
         } catch (UnreachableException e) {

@@ -30,7 +30,7 @@ public interface QueueAccess {
             var uri = environment.brokerUri();
             if (uri != null) return rabbit(BrokerAccess.of(uri));
             if (environment.kafkaServers() != null)
-                return KafkaAccess.of(environment).queues();
+                return KafkaAccess.of(environment).with(() -> List.of(service)).queues();
             var schemas =
                     Optional.ofNullable(environment.queuesSchema()).stream().toList();
             var shared = environment.ofQueues();

@@ -78,14 +78,18 @@ public final class Services implements AutoCloseable {
     public BrokerInspection inspectBroker() {
         if (broker != null) return RabbitInspection.of(broker);
         var chosen = databases.stream().flatMap(each -> each.chosen().stream()).toList();
-        if (kafka != null) return KafkaInspection.of(kafka, chosen.isEmpty());
+        if (kafka != null)
+            return KafkaInspection.of(
+                    kafka.with(
+                            () -> all().answers().stream().map(Answer::service).toList()),
+                    chosen.isEmpty());
         return new PostgresInspection(this::places, chosen);
     }
 
     /** Connects to the broker of a service, as a {@link QueueAccess}. */
     public QueueSession openQueues(Service service) throws SQLException, UnreachableException {
         if (broker != null) return QueueAccess.rabbit(broker);
-        if (kafka != null) return kafka.queues();
+        if (kafka != null) return kafka.with(() -> List.of(service)).queues();
         if (queues != null) return QueueAccess.postgres(queues.source(), queues.schemas());
         if (!findsQueues) throw QueueAccess.noBroker("the console has no access to it, so use the command line");
         return QueueAccess.postgres(service.database(), List.of());

@@ -1,0 +1,118 @@
+package dev.tidings.kafka;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A queue meets a topic whose id is new to it. The topic may be a mirror, whose offsets count, or a successor of a deleted
+ * one. Then the queue never starts at the end.
+ */
+final class Arrival {
+
+    private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+
+    private final Cluster cluster;
+    private final Registry registry;
+    private final String queue;
+    private final Topic topic;
+    private final Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
+
+    /** @param committed the offsets of the queue's group */
+    Arrival(Cluster cluster, String queue, Topic topic, Map<TopicPartition, OffsetAndMetadata> committed) {
+        this.cluster = cluster;
+        this.registry = cluster.registry();
+        this.queue = queue;
+        this.topic = topic;
+        for (var id : topic.partitions()) {
+            var commit = committed.get(id);
+            if (commit != null) commits.put(id, commit);
+        }
+    }
+
+    /** Returns the topic that the queue has read on another cluster; null unless this one is its mirror. */
+    @Nullable
+    Topic original(@Nullable String formerId) {
+        var committedFor = commits.values().stream()
+                .map(Checkpoint.Origin::of)
+                .filter(Objects::nonNull)
+                .map(Checkpoint.Origin::topicId)
+                .filter(id -> !id.equals(topic.id()))
+                .findAny();
+        var id = formerId != null ? formerId : committedFor.orElse(null);
+        if (id == null) return null;
+        var former = new Topic(topic.name(), id, topic.size());
+        // Kafka deletes the commits with their topic. But a running member can commit once more.
+        if (registry.homeOf(topic.name(), id) == null) return committedFor.isPresent() ? former : null;
+        return registry.isElsewhere(topic, id) && (!commits.isEmpty() || hasRecordsOf(former)) ? former : null;
+    }
+
+    /** A mirror keeps the times of its records. A cluster that was set up anew has only later ones. */
+    private boolean hasRecordsOf(Topic former) {
+        var partitions = topic.partitions();
+        return partitions.stream()
+                .map(id -> registry.copyOf(queue, former, id.partition()))
+                .filter(Objects::nonNull)
+                .map(Registry.Copy::time)
+                .max(Comparator.naturalOrder())
+                .filter(time -> !cluster.topics()
+                        .after(time, partitions)
+                        .equals(cluster.topics().beginnings(partitions)))
+                .isPresent();
+    }
+
+    /** Describes the partitions where the group may get a record again that it has handled in the original. */
+    List<String> doubts(Topic original) {
+        var beginnings = cluster.topics().beginnings(topic.partitions());
+        var ends = cluster.topics().ends(topic.partitions());
+        var doubts = new ArrayList<String>();
+        for (var id : topic.partitions()) {
+            var commit = commits.get(id);
+            var copy = registry.copyOf(queue, original, id.partition());
+            long offset = commit == null ? requireNonNull(beginnings.get(id)) : commit.offset();
+            if (offset == requireNonNull(ends.get(id)) || isExact(original, commit, copy)) continue;
+            doubts.add(id + " would go on at " + offset
+                    + (copy == null
+                            ? ""
+                            : " (in the original, it had reached " + (copy.isLast() ? "" : "at least ") + copy.offset()
+                                    + ")"));
+        }
+        return doubts;
+    }
+
+    /** A translated offset can be too low, and a synchronized one too old. So only an unchanged, last one is exact. */
+    private static boolean isExact(Topic original, @Nullable OffsetAndMetadata commit, Registry.@Nullable Copy copy) {
+        if (commit != null && !Checkpoint.isOwn(commit)) return true; // a person has chosen it
+        if (copy == null || !copy.isLast()) return false;
+        if (commit == null) return copy.offset() == 0;
+        return commit.offset() == copy.offset()
+                && new Checkpoint.Origin(original.id(), Long.toString(copy.offset()))
+                        .equals(Checkpoint.Origin.of(commit));
+    }
+
+    void acceptMirror() {
+        log.warn(
+                "the topic is a mirror, queue={} topic={}; going on from its offsets. Records that were not mirrored do not arrive",
+                queue,
+                topic.name());
+        registry.mirrored(queue, topic);
+    }
+
+    void acceptLoss() {
+        log.error(
+                "topic was deleted and created again, queue={} topic={}; its unread records are lost",
+                queue,
+                topic.name());
+        registry.lost(queue, topic.partitions().getFirst(), -1, 0);
+    }
+}

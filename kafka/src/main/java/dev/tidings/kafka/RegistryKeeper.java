@@ -1,0 +1,160 @@
+package dev.tidings.kafka;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.internal.change.HostedService;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the registry in the shared topic if the user may write there, and otherwise in the service's database. Beside the
+ * topic, the database has a copy, which takes the queues to another cluster. Thread-safe.
+ */
+final class RegistryKeeper {
+
+    private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+    private static final Duration LAST_COPY_WITHIN = Duration.ofSeconds(3);
+    private static final Duration REFUSAL_HOLDS = Duration.ofMinutes(1);
+
+    private final Cluster cluster;
+    private final RegistryLog registry;
+    private final String name;
+    private final ReentrantLock copying = new ReentrantLock();
+    private final RegistryTable withoutQueues = RegistryTable.inMemory(Map.of());
+    private volatile @Nullable HostedService service;
+    private volatile @Nullable OwnEntries own;
+    private volatile @Nullable String topicId;
+    private volatile boolean isComplete = true;
+    private volatile long refusedUntil = System.nanoTime();
+
+    RegistryKeeper(Cluster cluster) {
+        this.cluster = cluster;
+        this.registry = cluster.registryLog();
+        this.name = cluster.layout().registry().name();
+    }
+
+    void serve(HostedService hosted) {
+        service = hosted;
+        var notes = hosted.notes();
+        if (notes == null || hosted.queues().isEmpty()) return;
+        own = new OwnEntries(new RegistryTable(notes), cluster.layout());
+        isComplete = false;
+    }
+
+    /** Returns null if no engine has introduced itself. */
+    @Nullable
+    HostedService service() {
+        return service;
+    }
+
+    private Set<String> queues() {
+        return requireNonNull(service).queues();
+    }
+
+    boolean needsTopic() {
+        var hosted = service;
+        return hosted == null
+                || !hosted.handlesOnlyEvents()
+                || (own == null && !hosted.queues().isEmpty());
+    }
+
+    /** Returns whether the registry has all that the database remembers. Until then, nobody may choose a position. */
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /** Returns whether the service can go on without the topic. Some servers tell a right only by refusing. */
+    boolean evades(KafkaException failure) {
+        if (needsTopic()
+                || !(failure instanceof TopicAuthorizationException refusal)
+                || !refusal.unauthorizedTopics().contains(name)) return false;
+        refusedUntil = System.nanoTime() + REFUSAL_HOLDS.toNanos();
+        return true;
+    }
+
+    /** Chooses the place, and reads it. Returns false if there is none. Only the supervisor calls it. */
+    boolean open() {
+        var topic = cluster.topics().known(name);
+        boolean isAllowed = !cluster.topics().isUnreadable(name)
+                && !cluster.topics().isUnwritable(name)
+                && System.nanoTime() - refusedUntil >= 0;
+        if (topic != null && (isAllowed || needsTopic())) openTopic(topic);
+        else if (needsTopic()) return false;
+        else openTable();
+        return true;
+    }
+
+    private void openTable() {
+        var entries = own;
+        boolean wasShared = registry.isShared();
+        registry.use(entries == null ? withoutQueues : entries.table());
+        if (entries != null) entries.keepHere(queues());
+        isComplete = true;
+        if (wasShared) log.info("working without the topic {}, which only commands, sagas and requests need", name);
+    }
+
+    private void openTopic(Topic topic) {
+        if (!topic.id().equals(topicId)) {
+            cluster.topics().requireCompacted(name);
+            if (topicId != null) registry.topic().restore();
+            topicId = topic.id();
+            isComplete = own == null;
+        }
+        var entries = own;
+        if (entries != null && (!isComplete || !registry.isShared())) complete(entries, topic);
+        registry.use(registry.topic());
+    }
+
+    private void complete(OwnEntries entries, Topic topic) {
+        try {
+            entries.table().refresh();
+            entries.share(entries.newTo(topic.id()), registry.topic(), topic.id());
+            isComplete = true;
+        } catch (RegistryTable.Unavailable e) { // broadcasts and requests need no database
+            if (!registry.isShared()) throw e;
+        } catch (RegistryTable.Refused e) {
+            log.warn("{}. Grant the rights on it before a move to another cluster", Calls.reasonOf(e));
+            own = null;
+            isComplete = true;
+        }
+    }
+
+    /** Brings the database up to date, without waiting for it. */
+    void copyLater() {
+        if (own != null && isComplete && registry.isShared() && !copying.isLocked()) copyAfter(registry::refresh);
+    }
+
+    /** Stores the positions with which the members have left. */
+    void copyLast() throws InterruptedException {
+        if (own != null && isComplete && !copyAfter(registry.topic()::settle).join(LAST_COPY_WITHIN))
+            log.debug("the last positions are not stored in time");
+    }
+
+    private Thread copyAfter(Runnable readTopic) {
+        var entries = requireNonNull(own);
+        return Thread.ofPlatform().daemon().name("tidings-kafka-copy").start(() -> {
+            copying.lock();
+            try {
+                var id = topicId;
+                entries.table().refresh();
+                if (id == null || !registry.isShared()) return;
+                readTopic.run();
+                var unshared = entries.unshared(); // by an instance with fewer rights
+                unshared.retainAll(queues());
+                entries.share(unshared, registry.topic(), id);
+                entries.copy(queues(), registry.topic(), id);
+            } catch (KafkaException | IllegalStateException e) {
+                log.debug("cannot copy the bindings now: {}", Calls.reasonOf(e));
+            } finally {
+                copying.unlock();
+            }
+        });
+    }
+}
