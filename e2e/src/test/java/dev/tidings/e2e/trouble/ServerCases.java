@@ -8,6 +8,7 @@ import static dev.tidings.internal.trouble.TroubleKind.LANES_OWNERLESS;
 import static dev.tidings.internal.trouble.TroubleKind.SNAPSHOT_OLD;
 
 import dev.tidings.BrokerStatus;
+import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
@@ -44,15 +45,17 @@ final class ServerCases {
                 ServerCases::memoryAlarm);
     }
 
+    /** The queue has a name of its own, because the doctor also finds namesakes in the schemas of other cases. */
     private static Remedy secondStore(Ward ward) throws Exception {
-        ward.start();
+        var subscription = Subscription.of("shared.queue").on(UserCreated.class, (message, tx) -> {});
+        ward.start(builder -> builder.subscribe(subscription));
         var pool = ward.closeLater(ward.servers().pool(ward.servers().database().port(), 4));
         var other = ward.closeLater(Tidings.builder()
                 .source("urn:test:copy")
                 .broker(ward.broker(pool))
                 .store(PostgresStore.of(pool, ward.name() + "_copy").migrate())
                 .format(CloudEventsJson.format())
-                .subscribe(ward.mail.subscription())
+                .subscribe(subscription)
                 .build());
         other.start();
         Faces.patiently()
