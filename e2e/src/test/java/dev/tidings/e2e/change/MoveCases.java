@@ -111,6 +111,10 @@ abstract class MoveCases {
     @Test
     @Tag("release-large")
     void a_dead_letter_moves_with_the_events_behind_it() {
+        moveADeadLetter();
+    }
+
+    final void moveADeadLetter() {
         bank.beforeBooking = (number, tx) -> assertThat(number.data()).isNotZero();
         var first = bank.start(old.retry(Backoff.none()));
         bank.publish(20);

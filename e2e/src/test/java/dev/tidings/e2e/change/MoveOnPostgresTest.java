@@ -14,6 +14,6 @@ class MoveOnPostgresTest extends MoveCases {
     @Tag("sample")
     @Override
     void a_dead_letter_moves_with_the_events_behind_it() {
-        super.a_dead_letter_moves_with_the_events_behind_it();
+        moveADeadLetter();
     }
 }
