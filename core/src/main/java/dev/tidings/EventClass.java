@@ -3,6 +3,7 @@ package dev.tidings;
 import static java.util.Objects.requireNonNull;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public final class EventClass<T> {
     private final Route route;
     private final @Nullable Function<? super T, ? extends @Nullable Object> subject;
 
-    private record Route(@Nullable String exchange, String key, Map<String, String> headers) {}
+    private record Route(@Nullable String exchange, List<String> others, String key, Map<String, String> headers) {}
 
     private EventClass(
             Class<T> type,
@@ -44,7 +45,7 @@ public final class EventClass<T> {
 
     /** Returns a declaration with a name on the wire. Rules and defaults are those of {@link EventType}. */
     public static <T> EventClass<T> of(Class<T> type, String name) {
-        return new EventClass<>(type, name, "", new Route(null, name, Map.of()), null);
+        return new EventClass<>(type, name, "", new Route(null, List.of(), name, Map.of()), null);
     }
 
     /** Sets the semantic version, for {@linkplain Upcaster upcasters}. */
@@ -54,7 +55,12 @@ public final class EventClass<T> {
 
     /** Sets the exchange. An empty one sends straight to the queue that the routing key names. */
     public EventClass<T> exchange(String exchange) {
-        return with(new Route(requireNonNull(exchange, "exchange"), route.key(), route.headers()));
+        return with(new Route(requireNonNull(exchange, "exchange"), route.others(), route.key(), route.headers()));
+    }
+
+    /** Sets further exchanges, or topics, that carry this event. See {@link EventType#otherExchanges()}. */
+    public EventClass<T> otherExchanges(List<String> others) {
+        return with(new Route(route.exchange(), List.copyOf(others), route.key(), route.headers()));
     }
 
     /**
@@ -62,14 +68,15 @@ public final class EventClass<T> {
      * {@linkplain PublishOptions#routingKey(String) its own key}.
      */
     public EventClass<T> routingKey(String routingKey) {
-        return with(new Route(route.exchange(), requireNonNull(routingKey, "routingKey"), route.headers()));
+        return with(
+                new Route(route.exchange(), route.others(), requireNonNull(routingKey, "routingKey"), route.headers()));
     }
 
     /** Adds a header as {@link BinaryMode#headers} does, such as another {@code __TypeId__}. */
     public EventClass<T> header(String name, String value) {
         var more = new HashMap<>(route.headers());
         more.put(name, value);
-        return with(new Route(route.exchange(), route.key(), Map.copyOf(more)));
+        return with(new Route(route.exchange(), route.others(), route.key(), Map.copyOf(more)));
     }
 
     /** Sets the function that returns an event's {@link Subject}, or null for none. Default: no subject. */
@@ -97,6 +104,10 @@ public final class EventClass<T> {
     /** Returns the exchange, or null for the default. */
     public @Nullable String exchange() {
         return route.exchange();
+    }
+
+    public List<String> otherExchanges() {
+        return route.others();
     }
 
     public String routingKey() {

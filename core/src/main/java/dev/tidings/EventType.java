@@ -37,6 +37,12 @@ public @interface EventType {
     String exchange() default "(by name)";
 
     /**
+     * Further exchanges, or topics, that carry this event. A {@linkplain PublishOptions#exchange(String) publisher} or a
+     * {@linkplain Subscription#on(String, Class, MessageHandler) handler} uses one only if it names it.
+     */
+    String[] otherExchanges() default {};
+
+    /**
      * The routing key. Default: the name. With a pattern such as {@code order.*}, give each message
      * {@linkplain PublishOptions#routingKey(String) its own key}. Subscribers bind the pattern, or
      * {@linkplain Subscription#routingKeys a part of it}.

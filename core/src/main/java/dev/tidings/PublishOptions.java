@@ -1,6 +1,7 @@
 package dev.tidings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
 import java.util.HashMap;
@@ -10,14 +11,18 @@ import org.jspecify.annotations.Nullable;
 /** Options for publishing one message. Immutable: each setter returns new options. */
 public final class PublishOptions {
 
-    private static final PublishOptions NONE = new PublishOptions(null, null, null, null, Map.of(), null);
+    private static final PublishOptions NONE =
+            new PublishOptions(null, null, null, null, Map.of(), new Route(null, null));
 
     private final @Nullable String id;
     private final @Nullable Instant time;
     private final @Nullable String subject;
     private final @Nullable Correlation correlation;
     private final Map<String, String> extensions;
-    private final @Nullable String routingKey;
+    private final Route route;
+
+    private record Route(
+            @Nullable String exchange, @Nullable String key) {}
 
     private PublishOptions(
             @Nullable String id,
@@ -25,13 +30,13 @@ public final class PublishOptions {
             @Nullable String subject,
             @Nullable Correlation correlation,
             Map<String, String> extensions,
-            @Nullable String routingKey) {
+            Route route) {
         this.id = id;
         this.time = time;
         this.subject = subject;
         this.correlation = correlation;
         this.extensions = Map.copyOf(extensions);
-        this.routingKey = routingKey;
+        this.route = route;
     }
 
     /** Returns the default options. */
@@ -46,7 +51,7 @@ public final class PublishOptions {
     public PublishOptions id(String id) {
         if (!Correlation.isValidId(id))
             throw new IllegalArgumentException("an id is 1 to 255 visible ASCII characters");
-        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
+        return new PublishOptions(id, time, subject, correlation, extensions, route);
     }
 
     /**
@@ -54,17 +59,17 @@ public final class PublishOptions {
      * {@linkplain Tidings.Builder#inboxRetention(java.time.Duration) retention} becomes a dead letter there.
      */
     public PublishOptions time(Instant time) {
-        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
+        return new PublishOptions(id, time, subject, correlation, extensions, route);
     }
 
     /** Sets the subject. Default: the component with {@link Subject}. */
     public PublishOptions subject(String subject) {
-        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
+        return new PublishOptions(id, time, subject, correlation, extensions, route);
     }
 
     /** Sets the correlation. Default: the correlation of the transaction, or a new business transaction. */
     public PublishOptions correlation(Correlation correlation) {
-        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
+        return new PublishOptions(id, time, subject, correlation, extensions, route);
     }
 
     /**
@@ -77,7 +82,7 @@ public final class PublishOptions {
         requireExtensionName(name);
         var more = new HashMap<>(extensions);
         more.put(name, value);
-        return new PublishOptions(id, time, subject, correlation, more, routingKey);
+        return new PublishOptions(id, time, subject, correlation, more, route);
     }
 
     /**
@@ -89,12 +94,31 @@ public final class PublishOptions {
     public PublishOptions routingKey(String routingKey) {
         if (routingKey.getBytes(UTF_8).length > 255 || !(routingKey.isEmpty() || AttributeRules.isSubject(routingKey)))
             throw new IllegalArgumentException("a routing key is at most 255 bytes, without control characters");
-        return new PublishOptions(id, time, subject, correlation, extensions, routingKey);
+        return new PublishOptions(id, time, subject, correlation, extensions, new Route(route.exchange(), routingKey));
+    }
+
+    /**
+     * Sets the exchange, which on Kafka is the topic. The type must {@linkplain EventType#otherExchanges() declare it}.
+     * Default: the type's {@linkplain EventType#exchange() exchange}.
+     */
+    public PublishOptions exchange(String exchange) {
+        return new PublishOptions(
+                id,
+                time,
+                subject,
+                correlation,
+                extensions,
+                new Route(requireNonNull(exchange, "exchange"), route.key()));
+    }
+
+    /** Returns the exchange, or null for the default. */
+    public @Nullable String exchange() {
+        return route.exchange();
     }
 
     /** Returns the routing key, or null for the default. */
     public @Nullable String routingKey() {
-        return routingKey;
+        return route.key();
     }
 
     /** Returns the id, or null for the default. */

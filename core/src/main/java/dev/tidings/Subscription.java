@@ -39,6 +39,22 @@ public interface Subscription {
     <T> Subscription on(Class<T> type, MessageHandler<? super T> handler);
 
     /**
+     * Adds a handler for the messages of a type from one exchange, which on Kafka is a topic. Each exchange can have its
+     * own handler. From an exchange without one, the type counts as unknown.
+     *
+     * <p>A handler that names no exchange also gets those that its type does not declare. So before a running queue gets
+     * a second exchange, deploy a version whose handler names the first.
+     *
+     * <p>The exchanges share the queue's order and inbox. Of two CloudEvents with the same source and id, only one takes
+     * effect. The ids of {@linkplain #idFrom bare messages} count for each exchange.
+     *
+     * @param exchange the type's exchange, or one of its {@linkplain EventType#otherExchanges() others}
+     */
+    default <T> Subscription on(String exchange, Class<T> type, MessageHandler<? super T> handler) {
+        return QueueSubscription.from(this).on(exchange, type, handler);
+    }
+
+    /**
      * Adds a handler that takes a list of waiting messages. Otherwise as {@link #on}. The subscription is then
      * {@link #batched}, by default with 50 messages. If it also has handlers for single messages, you must set the number.
      *
@@ -49,6 +65,11 @@ public interface Subscription {
      */
     default <T> Subscription onBatch(Class<T> type, BatchHandler<T> handler) {
         return QueueSubscription.from(this).onBatch(type, handler);
+    }
+
+    /** Adds a handler that takes a list from one exchange. See {@link #on(String, Class, MessageHandler)}. */
+    default <T> Subscription onBatch(String exchange, Class<T> type, BatchHandler<T> handler) {
+        return QueueSubscription.from(this).onBatch(exchange, type, handler);
     }
 
     /**
@@ -223,9 +244,10 @@ public interface Subscription {
     }
 
     /**
-     * Sets the source of bare messages. Default: {@code urn:tidings:bare:<type>}. Give the source that the publisher
+     * Sets the source of bare messages. Default: {@code urn:tidings:bare:<type>}, followed by {@code :<exchange>} on
+     * one of the type's {@linkplain EventType#otherExchanges() other exchanges}. Give the source that the publisher
      * will have with Tidings: a bare message and a CloudEvent with the same id are then one message. Ids must be unique
-     * among all types with this source.
+     * among all types and exchanges with this source.
      *
      * @param types records or sealed interfaces; none means all types without a source of their own
      */
@@ -330,6 +352,9 @@ public interface Subscription {
      * Handles messages with the same subject one after the other, in the queue's order, across all instances. Messages
      * with different subjects are handled at the same time. The broker delivers the queue, or each of
      * its partitions, to one instance at a time. Needs a store.
+     *
+     * <p>Kafka has no order between topics. Equal subjects of different topics still wait for each other's retries and
+     * dead letters.
      *
      * <p>Messages without a subject keep their order only within the transaction that published them, and only while
      * nothing fails or stops.

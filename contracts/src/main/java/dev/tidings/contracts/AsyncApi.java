@@ -77,11 +77,12 @@ public final class AsyncApi {
         var components = document.putObject("components");
         var messages = components.putObject("messages");
         var schemas = components.putObject("schemas");
-        for (var contract : sent) operations.set("send." + contract.type(), operation("send", contract));
-        for (var contract : received) operations.set("receive." + contract.type(), operation("receive", contract));
+        for (var contract : sent) addOperations(operations, "send", contract);
+        for (var contract : received) addOperations(operations, "receive", contract);
         for (var contract :
                 Stream.concat(sent.stream(), received.stream()).distinct().toList()) {
-            channels.set(contract.type(), channel(contract, system));
+            for (var exchange : contract.exchanges())
+                channels.set(channelName(contract, exchange), channel(contract, exchange, system));
             messages.set(contract.type(), message(contract, system));
             if (!BinaryForm.headersOf(contract).isObject())
                 schemas.set(className(contract) + "Message", envelope(contract));
@@ -91,34 +92,43 @@ public final class AsyncApi {
     }
 
     /** Returns the channel. A reply has no address, because it goes to the queue that its command names. */
-    private static ObjectNode channel(Contract contract, String system) {
+    private static ObjectNode channel(Contract contract, String exchange, String system) {
         var channel = JSON.createObjectNode();
         if (contract.kind().equals("reply")) channel.putNull("address");
-        else if (system.equals(KAFKA)) putTopic(channel, contract);
+        else if (system.equals(KAFKA)) putTopic(channel, contract, exchange);
         else channel.put("address", contract.routingKey());
         channel.putObject("messages")
                 .putObject(contract.type())
                 .put("$ref", "#/components/messages/" + contract.type());
-        if (system.equals(RABBITMQ) && !contract.exchange().isEmpty()) {
+        if (system.equals(RABBITMQ) && !exchange.isEmpty()) {
             var amqp = channel.putObject("bindings").putObject("amqp").put("is", "routingKey");
             amqp.putObject("exchange")
-                    .put("name", contract.exchange())
+                    .put("name", exchange)
                     .put("type", "topic")
                     .put("durable", true);
         }
         return channel;
     }
 
-    private static void putTopic(ObjectNode channel, Contract contract) {
-        boolean isToQueue = contract.exchange().isEmpty();
-        channel.put("address", isToQueue ? "{prefix}.queue." + contract.routingKey() : contract.exchange());
+    private static void putTopic(ObjectNode channel, Contract contract, String exchange) {
+        boolean isToQueue = exchange.isEmpty();
+        channel.put("address", isToQueue ? "{prefix}.queue." + contract.routingKey() : exchange);
         if (isToQueue) channel.putObject("parameters").putObject("prefix").put("default", "tidings");
     }
 
-    private static ObjectNode operation(String action, Contract contract) {
-        var operation = JSON.createObjectNode().put("action", action);
-        operation.putObject("channel").put("$ref", "#/channels/" + contract.type());
-        return operation;
+    private static void addOperations(ObjectNode operations, String action, Contract contract) {
+        for (var exchange : contract.exchanges()) {
+            var channel = channelName(contract, exchange);
+            var operation = operations.putObject(action + "." + channel).put("action", action);
+            operation.putObject("channel").put("$ref", "#/channels/" + channel);
+        }
+    }
+
+    /** No type has an underscore in its name. */
+    private static String channelName(Contract contract, String exchange) {
+        return exchange.equals(contract.exchange())
+                ? contract.type()
+                : contract.type() + "_" + exchange.replaceAll("[^\\w.-]", "_");
     }
 
     private static ObjectNode message(Contract contract, String system) {

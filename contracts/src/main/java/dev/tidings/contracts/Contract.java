@@ -9,6 +9,7 @@ import dev.tidings.spi.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -61,6 +62,8 @@ public record Contract(
     }
 
     static Contract of(MessageType type, JsonMapper mapper) {
+        var schema =
+                SchemaJson.write(ShapeReader.read(type.isEventClass() ? AnyObject.class : type.dataClass(), mapper));
         return new Contract(
                 type.name(),
                 type.version(),
@@ -69,10 +72,7 @@ public record Contract(
                 type.routingKey(),
                 SubjectName.of(type.dataClass(), mapper),
                 type.mustRoute(),
-                BinaryForm.addedTo(
-                        SchemaJson.write(
-                                ShapeReader.read(type.isEventClass() ? AnyObject.class : type.dataClass(), mapper)),
-                        type),
+                OtherExchanges.addedTo(BinaryForm.addedTo(schema, type), type),
                 List.of());
     }
 
@@ -119,6 +119,12 @@ public record Contract(
         }
     }
 
+    /** Returns {@link #exchange()}, followed by the other exchanges of an event. */
+    public List<String> exchanges() {
+        return Stream.concat(Stream.of(exchange), OtherExchanges.of(this).stream())
+                .toList();
+    }
+
     Described described() {
         return SchemaJson.read(data);
     }
@@ -127,7 +133,7 @@ public record Contract(
     boolean isSameAs(Contract other) {
         return type.equals(other.type)
                 && kind.equals(other.kind)
-                && exchange.equals(other.exchange)
+                && exchanges().equals(other.exchanges())
                 && routingKey.equals(other.routingKey)
                 && subject.equals(other.subject)
                 && mustRoute == other.mustRoute
@@ -143,7 +149,8 @@ public record Contract(
     boolean takesSameWayAs(Contract other) {
         // The value of a placeholder is unknown in a contract file.
         return kind.equals(other.kind)
-                && (exchange.equals(other.exchange) || Placeholders.areIn(exchange + other.exchange))
+                && (!Collections.disjoint(exchanges(), other.exchanges())
+                        || Placeholders.areIn(exchanges() + " " + other.exchanges()))
                 && (new KeyPattern(routingKey).overlaps(other.routingKey)
                         || Placeholders.areIn(routingKey + other.routingKey));
     }

@@ -64,7 +64,7 @@ public final class ContractPage {
                 ? "goes to the queue "
                         + (contract.kind().equals("reply") ? "that its command names" : escaped(contract.routingKey()))
                 : "exchange <code>%s</code>, routing key <code>%s</code>"
-                        .formatted(escaped(contract.exchange()), escaped(contract.routingKey()));
+                        .formatted(escaped(String.join(", ", contract.exchanges())), escaped(contract.routingKey()));
         var subject = contract.subject().isEmpty()
                 ? ""
                 : "; in order for each <code>%s</code>".formatted(escaped(contract.subject()));

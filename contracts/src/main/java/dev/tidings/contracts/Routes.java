@@ -15,6 +15,9 @@ final class Routes {
         if (!before.exchange().equals(now.exchange()) || !before.routingKey().equals(now.routingKey()))
             warnings.add("it goes to " + now.exchange() + ":" + now.routingKey() + " and no longer to "
                     + before.exchange() + ":" + before.routingKey() + ", where subscribers wait for it");
+        for (var each : OtherExchanges.of(before))
+            if (!now.exchanges().contains(each))
+                warnings.add("it no longer goes to " + each + ", where subscribers wait for it");
         if (!before.subject().isEmpty() && !isSameSubject(before, now))
             warnings.add("its subject was " + before.subject() + " and is " + orNone(now.subject())
                     + ": messages under way would lose their order");

@@ -4,10 +4,12 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
 import dev.tidings.internal.text.KeyText;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A registered type of message: its name, record, contract and route. Immutable. */
@@ -19,10 +21,12 @@ public final class MessageType {
     private final URI dataschema;
     private final Route route;
     private final Data data;
+    private final List<String> exchanges;
 
     /** @param headers null in structured mode */
     record Route(
             String exchange,
+            List<String> others,
             String key,
             boolean isRequired,
             @Nullable Map<String, String> headers) {}
@@ -37,6 +41,9 @@ public final class MessageType {
         this.dataschema = URI.create("urn:tidings:schema:" + TypeDeclaration.withoutMajor(name) + ":" + version);
         this.route = route;
         this.data = data;
+        this.exchanges = Stream.concat(Stream.of(route.exchange()), route.others().stream())
+                .distinct()
+                .toList();
     }
 
     /** The kinds of messages. */
@@ -93,6 +100,11 @@ public final class MessageType {
     /** Returns the exchange; empty if messages go straight to a queue, as replies do. */
     public String exchange() {
         return route.exchange();
+    }
+
+    /** Returns {@link #exchange()}, followed by the {@linkplain dev.tidings.EventType#otherExchanges() others}. */
+    public List<String> exchanges() {
+        return exchanges;
     }
 
     /** Returns whether queues are bound for it. A type without an exchange needs no binding. */

@@ -63,6 +63,7 @@ public final class MessageTypes {
             if (types.put(each.type(), TypeDeclaration.read(each, placeholders)) != null)
                 throw new ConfigurationException(
                         each.type().getName() + " has two EventClass declarations. Keep one."
+                                + " For several exchanges or topics, add otherExchanges."
                                 + " For several routing keys, declare a pattern such as order.*, and set the key of each message.");
         return new MessageTypes(types.values(), types, placeholders);
     }

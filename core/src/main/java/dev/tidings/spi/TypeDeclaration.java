@@ -14,6 +14,7 @@ import dev.tidings.internal.text.KeyText;
 import dev.tidings.internal.text.Placeholders;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -62,7 +63,7 @@ final class TypeDeclaration {
 
     static MessageType read(Class<?> dataClass, UnaryOperator<String> placeholders) {
         var type = READ.get(dataClass);
-        boolean isFixed = !Placeholders.areIn(type.exchange() + type.routingKey() + type.headers());
+        boolean isFixed = !Placeholders.areIn(type.exchanges() + type.routingKey() + type.headers());
         return isFixed ? type : of(dataClass).checked(dataOf(dataClass), placeholders);
     }
 
@@ -71,6 +72,7 @@ final class TypeDeclaration {
         UnmarkedClass.require(type);
         var route = new MessageType.Route(
                 Objects.requireNonNullElse(declared.exchange(), BY_NAME),
+                declared.otherExchanges(),
                 declared.routingKey(),
                 false,
                 DeclaredHeaders.of(declared));
@@ -112,8 +114,10 @@ final class TypeDeclaration {
     /** An empty exchange without a routing key names no queue, so it means the default. */
     private static MessageType.Route routeOf(
             Class<?> record, String name, String exchange, String key, boolean isRequired) {
+        var event = record.getAnnotation(EventType.class);
         return new MessageType.Route(
                 exchange.isEmpty() && key.isEmpty() ? BY_NAME : exchange,
+                event == null ? List.of() : List.of(event.otherExchanges()),
                 key.isEmpty() ? name : key,
                 isRequired,
                 DeclaredHeaders.of(record));
@@ -156,9 +160,14 @@ final class TypeDeclaration {
             throw invalid(
                     dataClass,
                     "has neither an exchange nor a routing key; set the name of its queue as the routing key");
+        var others = route.others().stream()
+                .map(each -> checkedLength("exchange", placeholders.apply(each)))
+                .toList();
+        if (others.contains("") || (exchange.isEmpty() && !others.isEmpty()))
+            throw invalid(dataClass, "has several exchanges, and one is empty; give each a name");
         var declared = route.headers();
         var headers = declared == null ? null : DeclaredHeaders.resolved(declared, placeholders);
-        return new MessageType.Route(exchange, key, route.isRequired() || exchange.isEmpty(), headers);
+        return new MessageType.Route(exchange, others, key, route.isRequired() || exchange.isEmpty(), headers);
     }
 
     private String checkedVersion() {

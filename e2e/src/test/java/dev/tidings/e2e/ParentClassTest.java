@@ -228,6 +228,34 @@ class ParentClassTest {
     }
 
     @Test
+    void an_ordered_queue_on_two_topics_warns_and_gives_each_handler_the_subclasses_of_its_topic() {
+        var withTopics = new ForwardingBroker(applications.broker().connect()) {
+            @Override
+            public Set<Capability> capabilities() {
+                return Set.of();
+            }
+        };
+        var late = List.of("late");
+        var publisher = applications
+                .start(each -> each.broker(withTopics)
+                        .store(InMemoryStore.create())
+                        .event(ORDER.otherExchanges(late))
+                        .event(PLACED.otherExchanges(late))
+                        .subscribe(on(OrderEvent.class)
+                                .on("late", OrderEvent.class, (message, tx) -> seen.add("late " + message.type()))
+                                .ordered()))
+                .publisher();
+
+        publisher.publish(new Placed());
+        publisher.publish(new Placed(), PublishOptions.none().exchange("late"));
+
+        assertSeen("parent Placed", "late order.placed");
+        assertThat(List.copyOf(lines.list))
+                .map(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.startsWith("no order between topics") && line.contains("[late, order.events]"));
+    }
+
+    @Test
     void lists_and_broadcasts_get_subclasses() {
         start(
                 Subscription.of("lists")

@@ -7,6 +7,7 @@ import dev.tidings.RawData;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.QueueIdentity;
 import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.consumer.intake.HandlerKey;
 import dev.tidings.spi.MessageTypes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** The subscriptions to each queue, merged from {@link Subscribe} methods, beans and properties. */
@@ -23,7 +25,8 @@ final class DeclaredSubscriptions {
 
     private final Map<String, Subscription> byQueue = new LinkedHashMap<>();
     private final Map<String, Integer> concurrency = new HashMap<>();
-    private final Map<QueueAndRecord, Object> handledBy = new HashMap<>();
+    private final Map<QueueAndRecord, Map<String, Object>> handledBy = new HashMap<>(); // then by exchange
+    private final Map<QueueAndRecord, List<String>> boundWith = new HashMap<>();
     private final MessageTypes eventClasses;
 
     DeclaredSubscriptions(MessageTypes eventClasses) {
@@ -42,12 +45,33 @@ final class DeclaredSubscriptions {
         if (method.type() == RawData.class) {
             addPatterns(queue, method, placeholders);
         } else {
-            method.requireDeclared(eventClasses);
-            claim(queue.queue(), method.type(), method);
-            var keys = Stream.of(annotation.routingKeys()).map(placeholders).toArray(String[]::new);
-            put(on(queue, method.type(), method).routingKeys(method.type(), keys));
+            addType(queue, method, placeholders);
         }
         if (annotation.concurrency() != 0) lowerConcurrency(queue.queue(), annotation.concurrency());
+    }
+
+    private void addType(Subscription queue, SubscribeMethod method, UnaryOperator<String> placeholders) {
+        method.requireDeclared(eventClasses);
+        var routingKeys = Stream.of(method.annotation().routingKeys())
+                .map(placeholders)
+                .sorted()
+                .toList();
+        var named = Stream.of(method.annotation().exchange())
+                .map(each -> new HandlerKey(method.type(), placeholders.apply(each)))
+                .distinct()
+                .toList();
+        for (var key : named.isEmpty() ? List.of(new HandlerKey(method.type(), null)) : named) {
+            claim(queue.queue(), key, method);
+            put(on(queue, key.exchange(), method.type(), method)
+                    .routingKeys(method.type(), routingKeys.toArray(String[]::new)));
+        }
+        for (var known : eventClasses.resolve(List.of(method.type())).all()) {
+            var others = boundWith.put(new QueueAndRecord(queue.queue(), known.javaClass()), routingKeys);
+            if (others != null && !others.equals(routingKeys))
+                throw new ConfigurationException("@Subscribe method " + method + " has the routingKeys " + routingKeys
+                        + ", but another method for " + known.name() + " has " + others
+                        + ". Use the same keys, or give the newer one a queue of its own.");
+        }
     }
 
     @SuppressWarnings("unchecked") // the method takes RawData
@@ -64,8 +88,8 @@ final class DeclaredSubscriptions {
 
     /** @param beanName names the bean in the error if another handler takes the same type */
     void add(Subscription subscription, String beanName) {
-        for (var type : subscription.handled())
-            claim(subscription.queue(), type, "the Subscription bean '" + beanName + "'");
+        for (var key : QueueSubscription.from(subscription).handlerKeys())
+            claim(subscription.queue(), key, "the Subscription bean '" + beanName + "'");
         put(subscription);
         lowerConcurrency(subscription.queue(), subscription.concurrency());
     }
@@ -101,9 +125,11 @@ final class DeclaredSubscriptions {
     }
 
     /** Compares single records, because a sealed interface and one of its records overlap. */
-    private void claim(String queue, Class<?> type, Object handler) {
-        for (var known : eventClasses.resolve(List.of(type)).all()) {
-            var other = handledBy.put(new QueueAndRecord(queue, known.javaClass()), handler);
+    private void claim(String queue, HandlerKey key, Object handler) {
+        for (var known : eventClasses.resolve(List.of(key.type())).all()) {
+            var other = handledBy
+                    .computeIfAbsent(new QueueAndRecord(queue, known.javaClass()), any -> new HashMap<>())
+                    .put(key.exchangeOf(known), handler);
             if (other != null)
                 throw new ConfigurationException(
                         known.javaClass().getName() + " is handled twice on queue " + queue + ": by " + other
@@ -126,8 +152,13 @@ final class DeclaredSubscriptions {
     }
 
     @SuppressWarnings("unchecked") // the pipeline passes a handler only the type that it is registered for
-    private static <T> Subscription on(Subscription subscription, Class<T> type, SubscribeMethod method) {
+    private static <T> Subscription on(
+            Subscription subscription, @Nullable String exchange, Class<T> type, SubscribeMethod method) {
         var handler = method.handler();
+        if (exchange != null)
+            return method.takesList()
+                    ? subscription.onBatch(exchange, type, (BatchHandler<T>) handler)
+                    : subscription.on(exchange, type, (MessageHandler<T>) handler);
         return method.takesList()
                 ? subscription.onBatch(type, (BatchHandler<T>) handler)
                 : subscription.on(type, (MessageHandler<T>) handler);

@@ -71,13 +71,15 @@ record EventClasses(List<EventClass<?>> all, MessageTypes types) {
     }
 
     private static void refuseWiderBinding(QueueSubscription resolved, TidingsProperties.Broker broker) {
-        for (var type : resolved.types().all())
-            if (type.isEventClass()
-                    && resolved.bindsWholePattern(type)
-                    && !broker.existingExchanges().contains(type.exchange()))
-                throw new ConfigurationException(
-                        "The existing queue " + resolved.queue() + " would get all messages of " + type.routingKey()
-                                + ". Name its keys in @Subscribe(routingKeys = …). Or keep its bindings: add "
-                                + type.exchange() + " to tidings.broker.existing-exchanges.");
+        var handled = resolved.handledTypes();
+        for (var type : handled.types().all())
+            for (var exchange : handled.exchangesOf(type))
+                if (type.isEventClass()
+                        && resolved.bindsWholePattern(type)
+                        && !broker.existingExchanges().contains(exchange))
+                    throw new ConfigurationException(
+                            "The existing queue " + resolved.queue() + " would get all messages of " + type.routingKey()
+                                    + ". Name its keys in @Subscribe(routingKeys = …). Or keep its bindings: add "
+                                    + exchange + " to tidings.broker.existing-exchanges.");
     }
 }

@@ -21,6 +21,7 @@ record EventProperties(
         @Nullable String type,
         @Nullable String name,
         @Nullable String exchange,
+        @DefaultValue List<String> otherExchanges,
         @Nullable String routingKey,
         @Nullable String subject,
         @Nullable String version,
@@ -39,6 +40,7 @@ record EventProperties(
                     KEY, "names the unknown class " + type, "Write its name with its package.");
         EventClass<?> declared = EventClass.of(ClassUtils.resolveClassName(type, classes), name);
         if (exchange != null) declared = declared.exchange(exchange);
+        declared = declared.otherExchanges(otherExchanges);
         if (routingKey != null) declared = declared.routingKey(routingKey);
         if (version != null) declared = declared.version(version);
         if (subject != null) declared = declared.subject(readerOf(declared.type(), subject));

@@ -12,8 +12,8 @@ import java.lang.annotation.Target;
  * <p>The method takes the record or the object of an {@link dev.tidings.EventClass},
  * or a {@link dev.tidings.Message} of it and, if needed, a
  * {@link dev.tidings.Transaction}, in any order. If the type is a sealed interface, the method handles each of its
- * records. Several methods may share a queue if their types differ. The method returns nothing. To reply to a command,
- * declare a bean with {@link dev.tidings.Subscription#answer}.
+ * records. Several methods may share a queue if their types or exchanges differ. The method returns nothing.
+ * To reply to a command, declare a bean with {@link dev.tidings.Subscription#answer}.
  *
  * <p>A method that takes a {@code List} of records or messages gets several at a time: see
  * {@link dev.tidings.Subscription#onBatch}. Only a list of one passes its correlation on.
@@ -61,8 +61,9 @@ public @interface Subscribe {
     boolean broadcast() default false;
 
     /**
-     * The exchanges for a method that takes {@link dev.tidings.RawData}, such as {@code user.events}. See
-     * {@link dev.tidings.Subscription#onPattern}. <code>${placeholders}</code> are resolved.
+     * The exchanges, or topics, from which the method gets its messages. Default: the exchange of its type. See
+     * {@link dev.tidings.Subscription#on(String, Class, dev.tidings.MessageHandler)}. A method that takes
+     * {@link dev.tidings.RawData} has no default. <code>${placeholders}</code> are resolved.
      */
     String[] exchange() default {};
 

@@ -227,9 +227,7 @@ final class SubscribeMethod implements MethodHandler {
                     + " pattern = \"user.*\"");
         if (type == RawData.class && annotation().routingKeys().length > 0)
             throw invalid("takes RawData; use pattern instead of routingKeys");
-        if (type != RawData.class && (hasExchange || hasPattern))
-            throw invalid("has an exchange or a pattern; it must take a Message<RawData>. A record names its exchange"
-                    + " in @EventType");
+        if (type != RawData.class && hasPattern) throw invalid("has a pattern; it must take a Message<RawData>");
     }
 
     private Class<?> handledType() {

@@ -15,6 +15,7 @@ import dev.tidings.postgres.StoreInspection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -93,8 +94,10 @@ final class CanPublish implements Callable<Integer> {
         if (address == null) throw store.wrong("--management must be http(s)://host:port, without credentials.");
         var broker = environment.brokerUri();
         if (broker == null) throw store.wrong("--management needs the broker's user. Set TIDINGS_BROKER_URI.");
-        return new ManagementPlugin(address, BrokerAccess.of(broker))
-                .boundTo(contract.exchange(), contract.routingKey());
+        var plugin = new ManagementPlugin(address, BrokerAccess.of(broker));
+        var queues = new TreeSet<String>();
+        for (var exchange : contract.exchanges()) queues.addAll(plugin.boundTo(exchange, contract.routingKey()));
+        return queues;
     }
 
     private int answer(Subscribers subscribers, List<Contract> versions, List<StoreInspection> stores) {

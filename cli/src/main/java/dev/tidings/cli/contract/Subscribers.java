@@ -99,7 +99,8 @@ final class Subscribers {
         var pattern = RoutePattern.announcedAs(announced.type());
         return pattern != null
                 && !published.exchange().isEmpty()
-                && pattern.overlaps(new RoutePattern(published.exchange(), published.routingKey()))
+                && published.exchanges().stream()
+                        .anyMatch(exchange -> pattern.overlaps(new RoutePattern(exchange, published.routingKey())))
                 && all.stream()
                         .noneMatch(other -> other.application().equals(announced.application())
                                 && other.queue().equals(announced.queue())

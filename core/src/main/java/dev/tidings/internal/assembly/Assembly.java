@@ -284,7 +284,8 @@ public final class Assembly {
 
     private static Topology exchangesOf(MessageTypes types) {
         var topology = Topology.empty();
-        for (var type : types.all()) if (type.isBound()) topology = topology.exchange(type.exchange());
+        for (var type : types.all())
+            if (type.isBound()) for (var each : type.exchanges()) topology = topology.exchange(each);
         return topology;
     }
 

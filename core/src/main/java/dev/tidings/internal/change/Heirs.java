@@ -41,10 +41,17 @@ record Heirs(String former, List<Route> routes, String fallback) {
         var best = fallback;
         int highest = 0;
         for (var route : routes) {
-            int fit = (route.type().equals(type) ? 2 : 0) + (route.takes(exchange, routingKey) ? 1 : 0);
+            int fit = fitOf(route, type, exchange, routingKey);
             if (fit > highest) best = route.queue();
             highest = Math.max(fit, highest);
         }
         return best;
+    }
+
+    /** The record of another program has its topic in place of a routing key. */
+    private static int fitOf(Route route, @Nullable String type, String exchange, String routingKey) {
+        boolean hasType = route.type().equals(type);
+        boolean hasExchange = route.exchange().equals(exchange) && (hasType || routingKey.equals(exchange));
+        return (hasType ? 4 : 0) + (route.takes(exchange, routingKey) ? 2 : 0) + (hasExchange ? 1 : 0);
     }
 }

@@ -8,7 +8,6 @@ import dev.tidings.internal.consumer.pipeline.OtherVersionException;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.MessageFormat;
-import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.UnhandledMessages;
 import java.time.Duration;
@@ -28,7 +27,7 @@ public record Parking(UnhandledMessages messages, MessageFormat format, Limits l
 
     @Override
     public void accept(Delivery delivery) {
-        var reader = new MessageReader(format, MessageTypes.of(), limits);
+        var reader = new MessageReader(format, limits);
         var inbound = new HeldDeliveries(reader, new WayBack.Together(), () -> {}).add(delivery);
         DatabaseOutage.ask(() -> {
             messages.store(inbound.unhandled(true), NO_HANDLER);

@@ -59,14 +59,14 @@ final class ConsumerFactory {
         var environment = parts.environment();
         var broadcast = subscription.isBroadcast() ? new Broadcast(subscription, parts.broker(), environment) : null;
         var unhandled = broadcast == null ? parts.unhandled() : null;
-        var types = subscription.types();
+        var handled = subscription.handledTypes();
         var gates = gatesOf(subscription);
 
         // intake
-        var bare = BareMessages.of(subscription, types, subscription.bareRules(), parts.format(), environment);
+        var bare = BareMessages.of(subscription, handled, subscription.bareRules(), parts.format(), environment);
         var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
         var records = new ForeignRecords(subscription.isOrdered());
-        var reader = new MessageReader(parts.format(), types, parts.limits(), bare, raw, records);
+        var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records);
         var returns = unhandled == null
                 ? null
                 : new ReturnReader(subscription, unhandled.returns(), reader, gates, environment);
@@ -78,7 +78,7 @@ final class ConsumerFactory {
                 : new Postponement(subscription.isBlocking(), once, unhandled.messages());
 
         // pipeline
-        var handlers = Handlers.of(queue, types, subscription.handlings(), parts.answers(), parts.format())
+        var handlers = Handlers.of(handled, subscription.handlings(), parts.answers(), parts.format())
                 .and(subscription.handlers().byPattern(), parts.format());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
         var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing(), subscription.jointHandler());
@@ -101,7 +101,7 @@ final class ConsumerFactory {
 
         var processor = new MessageProcessor(
                 gates,
-                type -> raw != null || types.named(type) != null,
+                type -> raw != null || handled.types().named(type) != null,
                 runner,
                 report,
                 classifier,

@@ -109,7 +109,7 @@ public final class Consumers {
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
                         + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
-            requireOneSource(subscription, parts.broker());
+            warnOfSeveralSources(subscription, parts.broker());
             warnOfMissingSubjects(subscription);
             requireFitForMove(subscription, parts);
             if (!subscription.answers().isEmpty() && parts.answers() == null)
@@ -176,16 +176,15 @@ public final class Consumers {
         return sources;
     }
 
-    private static void requireOneSource(QueueSubscription subscription, Broker broker) {
+    private static void warnOfSeveralSources(QueueSubscription subscription, Broker broker) {
         var sources = sourcesWithoutOrder(subscription, broker);
         if (sources.size() > 1)
-            throw new ConfigurationException("Subscription " + subscription.queue()
-                    + " is ordered, but this broker has no order between " + String.join(" and ", sources)
-                    + ". If this queue or consumer group has been in use, keep its name, remove ordered, and set its concurrency to 1:"
-                    + " each key then stays in order within its topic, unless a message fails or an instance stops. Once Tidings has run"
-                    + " with this queue, you can give each other exchange a new subscription with .formerly(\""
-                    + subscription.queue()
-                    + "\"), and order them all. Without that, a new subscription skips or repeats records.");
+            log.warn(
+                    "no order between topics, queue={} topics={}; each subject is in order only within its topic."
+                            + " A failed message holds up its subject in all of them, so a retry cannot wait for a message"
+                            + " of another topic",
+                    subscription.queue(),
+                    sources);
     }
 
     private static @Nullable PauseWatch watchOf(List<QueueConsumer> consumers, Parts parts) {
@@ -209,9 +208,10 @@ public final class Consumers {
                 ? Topology.empty().orderedQueue(subscription.queue())
                 : Topology.empty().queue(subscription.queue());
         topology = topology.queue(subscription.deadLetterQueue());
-        for (var type : subscription.types().all())
-            for (var key : subscription.keysOf(type))
-                topology = topology.bind(type.exchange(), key, subscription.queue());
+        var handled = subscription.handledTypes();
+        for (var type : handled.types().all())
+            for (var exchange : handled.exchangesOf(type))
+                for (var key : subscription.keysOf(type)) topology = topology.bind(exchange, key, subscription.queue());
         for (var each : subscription.patterns())
             topology = topology.bind(each.exchange(), each.pattern(), subscription.queue());
         return topology;

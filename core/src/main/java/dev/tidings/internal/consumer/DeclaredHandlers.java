@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BatchHandler;
 import dev.tidings.MessageHandler;
+import dev.tidings.internal.consumer.intake.HandlerKey;
 import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.internal.consumer.pipeline.AllowedReplies;
 import dev.tidings.internal.consumer.pipeline.Handling;
@@ -18,7 +19,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The handlers of one subscription, for types and for patterns. */
-record DeclaredHandlers(Map<Class<?>, Handling> byType, PatternHandlings byPattern) {
+record DeclaredHandlers(Map<HandlerKey, Handling> byType, PatternHandlings byPattern) {
 
     static final DeclaredHandlers NONE = new DeclaredHandlers(Map.of(), PatternHandlings.NONE);
 
@@ -26,13 +27,13 @@ record DeclaredHandlers(Map<Class<?>, Handling> byType, PatternHandlings byPatte
         byType = Map.copyOf(byType);
     }
 
-    Handling of(Class<?> type) {
-        return requireNonNull(byType.get(type));
+    Handling of(HandlerKey key) {
+        return requireNonNull(byType.get(key));
     }
 
-    DeclaredHandlers with(Class<?> type, Handling handling) {
+    DeclaredHandlers with(HandlerKey key, Handling handling) {
         var more = new LinkedHashMap<>(byType);
-        more.put(type, handling);
+        more.put(key, handling);
         return new DeclaredHandlers(more, byPattern);
     }
 
@@ -46,22 +47,22 @@ record DeclaredHandlers(Map<Class<?>, Handling> byType, PatternHandlings byPatte
 
     DeclaredHandlers replacing(Handling old, Handling next) {
         var all = new LinkedHashMap<>(byType);
-        all.replaceAll((type, each) -> each.equals(old) ? next : each);
+        all.replaceAll((key, each) -> each.equals(old) ? next : each);
         return new DeclaredHandlers(all, byPattern);
     }
 
     DeclaredHandlers around(
             UnaryOperator<MessageHandler<?>> wrapping, @Nullable UnaryOperator<BatchHandler<?>> ofLists) {
-        var wrapped = new LinkedHashMap<Class<?>, Handling>();
-        byType.forEach((type, handling) -> wrapped.put(type, handling.around(wrapping, ofLists)));
+        var wrapped = new LinkedHashMap<HandlerKey, Handling>();
+        byType.forEach((key, handling) -> wrapped.put(key, handling.around(wrapping, ofLists)));
         return new DeclaredHandlers(wrapped, byPattern.around(wrapping));
     }
 
-    Map<Class<?>, Handling> replyingTo(AllowedReplies replies) {
-        var replying = new LinkedHashMap<Class<?>, Handling>();
+    Map<HandlerKey, Handling> replyingTo(AllowedReplies replies) {
+        var replying = new LinkedHashMap<HandlerKey, Handling>();
         var shared = new IdentityHashMap<Handling, Handling>(); // by a parent and its subtypes
-        byType.forEach((type, handling) ->
-                replying.put(type, shared.computeIfAbsent(handling, each -> each.replyingTo(replies))));
+        byType.forEach((key, handling) ->
+                replying.put(key, shared.computeIfAbsent(handling, each -> each.replyingTo(replies))));
         return replying;
     }
 

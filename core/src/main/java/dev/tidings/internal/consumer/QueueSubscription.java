@@ -16,6 +16,8 @@ import dev.tidings.RawData;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.BareRules;
+import dev.tidings.internal.consumer.intake.HandledTypes;
+import dev.tidings.internal.consumer.intake.HandlerKey;
 import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.internal.consumer.pipeline.Bookkeeper;
 import dev.tidings.internal.consumer.pipeline.Handling;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The only implementation of {@link Subscription}: a queue with its handlers and settings. Immutable. */
@@ -82,6 +85,11 @@ public final class QueueSubscription implements Subscription {
     }
 
     @Override
+    public <T> QueueSubscription on(String exchange, Class<T> type, MessageHandler<? super T> handler) {
+        return with(new HandlerKey(type, exchange), Handling.by(requireNonNull(handler, "handler")));
+    }
+
+    @Override
     public <R, C extends Record & Command<R>> QueueSubscription answer(
             Class<C> command, CommandHandler<? super C, ? extends R> handler) {
         return with(command, Handling.answeringBy(command, null, requireNonNull(handler, "handler")));
@@ -97,6 +105,11 @@ public final class QueueSubscription implements Subscription {
     @Override
     public <T> QueueSubscription onBatch(Class<T> type, BatchHandler<T> handler) {
         return with(type, Handling.ofLists(requireNonNull(handler, "handler")));
+    }
+
+    @Override
+    public <T> QueueSubscription onBatch(String exchange, Class<T> type, BatchHandler<T> handler) {
+        return with(new HandlerKey(type, exchange), Handling.ofLists(requireNonNull(handler, "handler")));
     }
 
     @Override
@@ -145,8 +158,9 @@ public final class QueueSubscription implements Subscription {
     }
 
     /** Gives a type the handler and the assumed source of another. */
-    QueueSubscription handlingAs(Class<?> type, Class<?> parent) {
-        return with(type, handlers.of(parent)).with(settings.bare(bareRules().inheriting(type, parent)));
+    QueueSubscription handlingAs(Class<?> type, HandlerKey parent) {
+        return with(new HandlerKey(type, parent.exchange()), handlers.of(parent))
+                .with(settings.bare(bareRules().inheriting(type, parent.type())));
     }
 
     QueueSubscription with(TypeBindings bindings) {
@@ -170,8 +184,12 @@ public final class QueueSubscription implements Subscription {
     }
 
     private QueueSubscription with(Class<?> type, Handling handling) {
-        if (handled().contains(type)) throw invalid(type.getName() + " has two handlers. Remove one.");
-        return with(handlers.with(type, handling));
+        return with(new HandlerKey(type, null), handling);
+    }
+
+    private QueueSubscription with(HandlerKey key, Handling handling) {
+        if (handlerKeys().contains(key)) throw invalid(key.type().getName() + " has two handlers. Remove one.");
+        return with(handlers.with(key, handling));
     }
 
     @Override
@@ -369,6 +387,10 @@ public final class QueueSubscription implements Subscription {
 
     @Override
     public Set<Class<?>> handled() {
+        return handlerKeys().stream().map(HandlerKey::type).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public Set<HandlerKey> handlerKeys() {
         return handlers.byType().keySet();
     }
 
@@ -378,7 +400,7 @@ public final class QueueSubscription implements Subscription {
     }
 
     /** Returns the handlers by the type for which they were added. */
-    Map<Class<?>, Handling> handlings() {
+    Map<HandlerKey, Handling> handlings() {
         return handlers.replyingTo(reach.replies());
     }
 
@@ -447,5 +469,10 @@ public final class QueueSubscription implements Subscription {
     /** Returns the types that have a handler here. */
     public MessageTypes types() {
         return reach.bindings().known().resolve(handled());
+    }
+
+    /** @throws ConfigurationException if the handlers do not fit the exchanges of their types */
+    public HandledTypes handledTypes() {
+        return new HandledTypes(queue, reach.bindings().known(), handlerKeys());
     }
 }

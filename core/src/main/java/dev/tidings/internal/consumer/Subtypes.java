@@ -49,15 +49,18 @@ public final class Subtypes {
         return named.all().stream().anyMatch(each -> each.javaClass().isAssignableFrom(type.javaClass()));
     }
 
-    /** Leaves out other major versions of a named type, because their publisher sends each event in both. */
     List<MessageType> all() {
         return known.all().stream()
-                .filter(type -> type.kind() == MessageType.Kind.EVENT
-                        && !parentsOf(type).isEmpty())
-                .filter(type -> named.all().stream()
-                        .noneMatch(each -> withoutMajor(each).equals(withoutMajor(type))))
+                .filter(this::has)
                 .sorted(Comparator.comparing(MessageType::name))
                 .toList();
+    }
+
+    /** Leaves out other major versions of a named type, because their publisher sends each event in both. */
+    boolean has(MessageType type) {
+        return type.kind() == MessageType.Kind.EVENT
+                && !parentsOf(type).isEmpty()
+                && named.all().stream().noneMatch(each -> withoutMajor(each).equals(withoutMajor(type)));
     }
 
     /** Returns the classes whose handlers are the nearest for a subtype. */

@@ -72,11 +72,17 @@ public final class ServiceDescription {
 
     private Queue queue(QueueSubscription subscription, @Nullable String saga) {
         var bindings = new ArrayList<Binding>();
+        var handled = subscription.resolvedBy(known).handledTypes();
         for (var type : typesOf(subscription.handled()))
-            for (var key : type.isBound() ? subscription.keysOf(type) : List.of(""))
-                bindings.add(new Binding(type.name(), type.exchange(), key));
+            for (var exchange : handled.exchangesOf(type))
+                for (var key : type.isBound() ? subscription.keysOf(type) : List.of(""))
+                    bindings.add(new Binding(type.name(), exchange, key));
         for (var each : subscription.patterns()) bindings.add(new Binding("", each.exchange(), each.pattern()));
-        return new Queue(subscription.queue(), saga, !subscription.isBroadcast(), List.copyOf(bindings));
+        return new Queue(
+                subscription.queue(),
+                saga,
+                !subscription.isBroadcast(),
+                bindings.stream().distinct().toList());
     }
 
     /** Reads each class alone, because two queues may read one type as different records. */

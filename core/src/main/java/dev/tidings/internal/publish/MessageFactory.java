@@ -59,7 +59,7 @@ final class MessageFactory {
     }
 
     /** A message that is not encoded yet. Its data may be a carrier. */
-    record Routed<T>(Message<T> message, MessageType type, String routingKey) {}
+    record Routed<T>(Message<T> message, MessageType type, String exchange, String routingKey) {}
 
     /** Creates a message. Without a correlation in the options, it starts a new chain. */
     <T extends Record> Routed<T> message(T data, PublishOptions given) {
@@ -78,7 +78,15 @@ final class MessageFactory {
                 .causationId(correlation == null ? null : correlation.causationId())
                 .extensions(extensions(options, traced))
                 .build();
-        return new Routed<>(message, type, keys.of(type, options.routingKey()));
+        return new Routed<>(message, type, exchangeOf(type, options.exchange()), keys.of(type, options.routingKey()));
+    }
+
+    /** Only a declared exchange is sure to exist. A misspelt one would hold up its subject in the outbox. */
+    private static String exchangeOf(MessageType type, @Nullable String chosen) {
+        if (chosen == null) return type.exchange();
+        if (type.exchanges().contains(chosen)) return chosen;
+        throw new IllegalArgumentException(type.name() + " cannot go to '" + chosen + "', because it declares only "
+                + type.exchanges() + ". Correct the name, or add it to otherExchanges of the event");
     }
 
     /** Creates a message for later. Its generated id holds the due time, because a retention counts from that time. */
@@ -123,24 +131,25 @@ final class MessageFactory {
         var type = routed.type();
         published.note(type);
         var requester = type.kind() == MessageType.Kind.REPLY ? ReplyAddress.on(message) : null;
-        if (requester != null) return requester.pending(reply(message, type, writing, requester));
+        if (requester != null) return requester.pending(reply(message, routed, writing, requester));
         return new PendingMessage(
-                outgoing(message, type, writing, routingKey(routed), type.isBinary()),
+                outgoing(message, routed, writing, routingKey(routed), type.isBinary()),
                 message.subject(),
                 type.mustRoute());
     }
 
-    private OutgoingMessage reply(Message<?> message, MessageType type, MessageFormat writing, ReplyAddress requester) {
+    private OutgoingMessage reply(Message<?> message, Routed<?> routed, MessageFormat writing, ReplyAddress requester) {
+        var type = routed.type();
         try {
-            return outgoing(message, type, writing, requester.routingKey(), type.isBinary() || requester.isBare());
+            return outgoing(message, routed, writing, requester.routingKey(), type.isBinary() || requester.isBare());
         } catch (ConfigurationException e) {
             // A format without binary mode has only one form, so the request had it too. Other causes throw again.
-            return outgoing(message, type, writing, requester.routingKey(), type.isBinary());
+            return outgoing(message, routed, writing, requester.routingKey(), type.isBinary());
         }
     }
 
     private OutgoingMessage outgoing(
-            Message<?> message, MessageType type, MessageFormat writing, String routingKey, boolean isBinary) {
+            Message<?> message, Routed<?> routed, MessageFormat writing, String routingKey, boolean isBinary) {
         var encoded = isBinary ? writing.encodeBinary(message) : writing.encode(message);
         var headers = interception.propagation().withHeaders(traceHeaders(message), message);
         var properties = new MessageProperties(
@@ -152,8 +161,8 @@ final class MessageFactory {
                 message.type(),
                 source.toString(),
                 message.time(),
-                isBinary ? BinaryHeaders.of(message, type, headers) : headers);
-        return new OutgoingMessage(type.exchange(), routingKey, properties, encoded.body());
+                isBinary ? BinaryHeaders.of(message, routed.type(), headers) : headers);
+        return new OutgoingMessage(routed.exchange(), routingKey, properties, encoded.body());
     }
 
     private static String routingKey(Routed<?> routed) {

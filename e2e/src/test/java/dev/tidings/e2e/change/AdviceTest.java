@@ -261,7 +261,7 @@ class AdviceTest {
 
         @Test
         @Tag("faults")
-        void a_subscription_to_two_topics_is_split_for_its_order() {
+        void a_subscription_to_two_topics_is_split() {
             split("latest");
         }
 
@@ -283,7 +283,6 @@ class AdviceTest {
                 for (int i = 60; i < 100; i++) first.publisher().publish(new Audited("ada", i));
                 bank.publish(10);
             }
-            assertThatThrownBy(() -> bank.start(builder(reset), both.ordered())).hasMessageContaining(line);
 
             bank.start(
                     builder(reset),

@@ -4,13 +4,11 @@ import static dev.tidings.saga.Outcome.fail;
 import static dev.tidings.saga.Outcome.proceed;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Backoff;
 import dev.tidings.Command;
 import dev.tidings.CommandType;
-import dev.tidings.ConfigurationException;
 import dev.tidings.EventType;
 import dev.tidings.Ordering;
 import dev.tidings.ReplyType;
@@ -161,18 +159,6 @@ class OnKafkaTest {
         };
     }
 
-    @Test
-    void an_order_over_two_topics_is_refused() {
-        var both = Subscription.of("both")
-                .ordered()
-                .on(Stepped.class, (message, tx) -> {})
-                .on(Opened.class, (message, tx) -> {});
-
-        assertThatThrownBy(() -> service().subscribe(both).build())
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("no order between fair.events and walk.events");
-    }
-
     @EventType("tide.rose")
     record Rose(@Subject String beach, int number) {}
 
@@ -180,7 +166,7 @@ class OnKafkaTest {
     record Turned(@Subject String beach, int number) {}
 
     @Test
-    void the_advice_for_an_order_over_two_topics_neither_skips_nor_repeats_records() {
+    void an_order_over_two_topics_neither_skips_nor_repeats_records() {
         var both = Subscription.of("weather")
                 .on(
                         Rose.class,
@@ -197,10 +183,8 @@ class OnKafkaTest {
             }
         }
         handled.clear();
-        assertThatThrownBy(() -> service().subscribe(both.ordered()).build())
-                .hasMessageContaining("keep its name, remove ordered, and set its concurrency to 1");
 
-        try (var tidings = started(service().subscribe(both.concurrency(1)))) {
+        try (var tidings = started(service().subscribe(both.ordered()))) {
             await().until(() -> handled.containsAll(List.of("tide 19", "wind 19")) && handled.size() >= 20);
             tidings.stopConsuming();
         }

@@ -24,7 +24,12 @@ final class ChangeJudge {
     /** By type: the first event that must take effect. Removing the handler does not end this duty. */
     private final Map<Integer, Integer> owedFrom = new TreeMap<>();
 
+    private final boolean ordersAcrossTopics;
     private int phaseFrom;
+
+    ChangeJudge(boolean ordersAcrossTopics) {
+        this.ordersAcrossTopics = ordersAcrossTopics;
+    }
 
     /** @param next the first event after the start */
     void started(Version version, int next) {
@@ -92,6 +97,7 @@ final class ChangeJudge {
         if (number > other || Event.accountOf(number) != Event.accountOf(other)) return false;
         int type = Event.typeOf(number);
         int otherType = Event.typeOf(other);
+        if (!ordersAcrossTopics && Event.topicOf(type) != Event.topicOf(otherType)) return false;
 
         return versions.stream()
                 .filter(each -> each.handles(type) && each.handles(otherType))

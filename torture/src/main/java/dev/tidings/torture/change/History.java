@@ -2,6 +2,7 @@ package dev.tidings.torture.change;
 
 import dev.tidings.Tidings;
 import dev.tidings.Trouble;
+import dev.tidings.spi.Broker;
 import dev.tidings.torture.change.Step.Rollout;
 import dev.tidings.torture.ledger.Violation;
 import dev.tidings.torture.ledger.Violation.Check;
@@ -37,7 +38,7 @@ final class History implements AutoCloseable {
     private final Operator operator;
     private final Load load;
     private final Fleet fleet;
-    private final ChangeJudge judge = new ChangeJudge();
+    private final ChangeJudge judge;
     private final Set<String> outcome = new TreeSet<>();
     private Version current;
     private boolean givesUp;
@@ -64,6 +65,7 @@ final class History implements AutoCloseable {
         var settings = Hosts.settings(name, address, world.databases().consumers(), 0);
         evidence = world.settings().directory().resolve(name + ".txt");
         var broker = settings.client(name, pools::of);
+        judge = new ChangeJudge(broker.capabilities().contains(Broker.Capability.QUEUE_ORDER));
         publisher = Application.builder(name, broker)
                 .source("urn:tidings:torture:load")
                 .build();

@@ -29,16 +29,7 @@ final class Refusals {
                 return Optional.of(version.with(queue.continuing(renamed.group(2))));
             if (refusal.contains("x-single-active-consumer") && refusal.contains("'" + name + "'"))
                 return Optional.of(version.without(queue).with(heir));
-            if (refusal.contains(name + " is ordered, but this broker has no order between"))
-                return Optional.of(version.with(part(queue, true)).with(part(heir, false)));
         }
         return Optional.empty();
-    }
-
-    private static Queue part(Queue queue, boolean isOfFirstTopic) {
-        int first = Event.topicOf(queue.types().getFirst());
-        return queue.handling(queue.types().stream()
-                .filter(type -> (Event.topicOf(type) == first) == isOfFirstTopic)
-                .toList());
     }
 }

@@ -13,7 +13,7 @@ class ChangeJudgeTest {
     private static final Version FIRST = Version.first("shop", false);
 
     private static ChangeJudge judge() {
-        var judge = new ChangeJudge();
+        var judge = new ChangeJudge(true);
         judge.started(FIRST, 0);
         return judge;
     }

@@ -15,7 +15,6 @@ import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageFormat;
-import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Claimed;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -48,7 +47,7 @@ public final class BareMessages {
     private final @Nullable Lookup subject;
     private final Map<String, URI> sources;
     private final boolean isAlways;
-    private final MessageTypes handled;
+    private final HandledTypes handled;
     private final BareTypes types;
     private final Set<String> paths = new HashSet<>(Set.of(SPEC_VERSION));
     private final MessageFormat format;
@@ -58,7 +57,7 @@ public final class BareMessages {
 
     private BareMessages(
             Subscription subscription,
-            MessageTypes handled,
+            HandledTypes handled,
             BareRules rules,
             MessageFormat format,
             Environment environment) {
@@ -68,7 +67,7 @@ public final class BareMessages {
         this.handled = handled;
         this.id = rules.id() == null ? null : Lookup.of(rules.id());
         this.subject = rules.subject() == null ? null : Lookup.of(rules.subject());
-        this.sources = rules.sourcesByName(handled);
+        this.sources = rules.sourcesByName(handled.types());
         this.types = new BareTypes(subscription.queue(), this.type, handled, rules.inherited());
         this.format = format;
         this.environment = environment;
@@ -83,7 +82,7 @@ public final class BareMessages {
      */
     public static @Nullable BareMessages of(
             Subscription subscription,
-            MessageTypes handled,
+            HandledTypes handled,
             BareRules rules,
             MessageFormat format,
             Environment environment) {
@@ -143,7 +142,7 @@ public final class BareMessages {
 
         var name = typeOf(incoming, fields);
         var messageId = idOf(incoming, fields, name, claim);
-        var headers = BinaryHeaders.of(messageId, sourceOf(name), name, subjectOf(incoming, fields, name));
+        var headers = BinaryHeaders.of(messageId, sourceOf(name, incoming), name, subjectOf(incoming, fields, name));
         theirs.headers().forEach((header, value) -> {
             if (!BinaryHeaders.isAttribute(header)) headers.put(header, value);
         });
@@ -165,7 +164,7 @@ public final class BareMessages {
         if (isTypeByTopic(incoming)) return;
         var claimed = BinaryHeaders.typeIn(incoming.properties());
         var value = claimed == null ? null : type.in(incoming, Map.of());
-        var found = value == null ? null : handled.named(types.nameOf(value, incoming));
+        var found = value == null ? null : handled.types().named(types.nameOf(value, incoming));
         if (found != null && !found.name().equals(claimed) && !hasSeenOtherType.getAndSet(true))
             log.warn(
                     "headers and type-from name different types, {} headers={} type-from={}; the headers win."
@@ -211,7 +210,7 @@ public final class BareMessages {
         if (kept != null) return kept.id();
         var found = id == null ? null : id.in(incoming, fields);
         // A topic also brings types that the rule for the id was not written for.
-        if (found == null && handled.named(name) == null) found = ForeignRecords.positionOf(incoming);
+        if (found == null && handled.types().named(name) == null) found = ForeignRecords.positionOf(incoming);
         if (found != null) return found;
         if (id != null && subscription.isOnce())
             throw invalid("the id of " + LogText.of(name) + " is missing: " + id + " has no text or whole number, so"
@@ -222,10 +221,13 @@ public final class BareMessages {
         return new UUID(version4, (random.nextLong() >>> 2) | Long.MIN_VALUE).toString();
     }
 
-    /** The default names the type, so ids need to be unique only within a type, and the route does not matter. */
-    private String sourceOf(String name) {
+    /** The default names the type, so ids need to be unique only within a type and one of its exchanges. */
+    private String sourceOf(String name, IncomingMessage incoming) {
         var assumed = sources.getOrDefault(name, sources.get(BareRules.ANY_TYPE));
-        return assumed != null ? assumed.toString() : "urn:tidings:bare:" + URLEncoder.encode(name, UTF_8);
+        if (assumed != null) return assumed.toString();
+        var other = handled.otherExchangeOf(name, incoming);
+        return "urn:tidings:bare:" + URLEncoder.encode(name, UTF_8)
+                + (other == null ? "" : ":" + URLEncoder.encode(other, UTF_8));
     }
 
     private @Nullable String subjectOf(IncomingMessage incoming, Map<String, String> fields, String name) {

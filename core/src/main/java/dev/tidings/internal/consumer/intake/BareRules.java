@@ -88,7 +88,7 @@ public record BareRules(
     }
 
     /** @throws ConfigurationException if one value names two of the types */
-    public void requireDistinct(String queue, MessageTypes types) {
+    public void requireDistinct(String queue, HandledTypes types) {
         if (type == null) return;
         var unused = new BareTypes(queue, Lookup.of(type), types, inherited);
     }

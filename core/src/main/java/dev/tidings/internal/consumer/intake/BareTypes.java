@@ -8,7 +8,6 @@ import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageType;
-import dev.tidings.spi.MessageTypes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +32,8 @@ final class BareTypes {
      * @param subtypes have only the handler of a parent. They take no value from a type with a handler of its own
      * @throws ConfigurationException if one value names two types
      */
-    BareTypes(String queue, Lookup lookup, MessageTypes types, Set<Class<?>> subtypes) {
+    BareTypes(String queue, Lookup lookup, HandledTypes handled, Set<Class<?>> subtypes) {
+        var types = handled.types();
         this.lookup = lookup;
         this.eventClasses =
                 types.all().stream().filter(MessageType::isEventClass).toList();
@@ -42,7 +42,7 @@ final class BareTypes {
         for (var type : subtypesLast.toList()) {
             if (subtypes.contains(type.javaClass())) inherited.add(type.name());
             if (lookup.kind() == Kind.ROUTING_KEY) {
-                add(queue, new Route(type.exchange(), type.routingKey()), type);
+                for (var exchange : handled.exchangesOf(type)) add(queue, new Route(exchange, type.routingKey()), type);
                 // The default exchange routes by the name of the queue.
                 if (type.routingKey().equals(queue)) add(queue, new Route("", queue), type);
             } else if (lookup.kind() != Kind.CONSTANT) {

@@ -27,15 +27,15 @@ public final class MessageReader {
     private static final MessageTypes NONE = MessageTypes.of(List.of());
 
     private final MessageFormat format;
-    private final MessageTypes types;
+    private final HandledTypes handled;
     private final Limits limits;
     private final @Nullable BareMessages bare;
     private final @Nullable RawMessages raw;
     private final ForeignRecords records;
 
-    /** @param types that have a handler */
-    public MessageReader(MessageFormat format, MessageTypes types, Limits limits) {
-        this(format, types, limits, null, null, new ForeignRecords(false));
+    /** Creates a reader of envelopes, for which each type is unknown. */
+    public MessageReader(MessageFormat format, Limits limits) {
+        this(format, new HandledTypes("", NONE, List.of()), limits, null, null, new ForeignRecords(false));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class MessageReader {
      */
     public MessageReader(
             MessageFormat format,
-            MessageTypes types,
+            HandledTypes handled,
             Limits limits,
             @Nullable BareMessages bare,
             @Nullable RawMessages raw,
@@ -53,14 +53,14 @@ public final class MessageReader {
         this.bare = bare;
         this.raw = raw;
         this.format = format;
-        this.types = types;
+        this.handled = handled;
         this.limits = limits;
     }
 
     /** Returns the names of the handled types, with their {@linkplain BareMessages#otherNames other names}. */
     List<String> typeNames() {
         var others = bare == null ? List.<String>of() : bare.otherNames();
-        return Stream.concat(types.all().stream().map(MessageType::name), others.stream())
+        return Stream.concat(handled.types().all().stream().map(MessageType::name), others.stream())
                 .distinct()
                 .toList();
     }
@@ -90,7 +90,8 @@ public final class MessageReader {
      * @param transaction gives the connection for the keys; null to take one from the pool
      */
     Message<?> readAgain(IncomingMessage incoming, @Nullable Supplier<Connection> transaction) {
-        var message = (transaction == null ? format : format.in(transaction)).decode(incoming, types);
+        var message =
+                (transaction == null ? format : format.in(transaction)).decode(incoming, handled.typesFor(incoming));
         return ForeignRecords.keyed(message, incoming);
     }
 
@@ -115,7 +116,7 @@ public final class MessageReader {
     private Content withData(IncomingMessage incoming) {
         try {
             var keys = new UsedKeys();
-            var message = keys.during(() -> format.decode(incoming, types));
+            var message = keys.during(() -> format.decode(incoming, handled.typesFor(incoming)));
             return new Content(message, null, !keys.isEmpty());
         } catch (UnknownTypeException e) {
             var undecoded = raw == null ? null : raw.read(incoming, e.envelope());

@@ -206,8 +206,16 @@ public final class BatchRunner {
         return plain;
     }
 
+    private Handling.Bound handlerOf(Item item) {
+        return handlers.of(item.message(), item.inbound().incoming());
+    }
+
+    private @Nullable BatchHandler<?> listHandlerOf(Item item) {
+        return handlers.ofList(item.message(), item.inbound().incoming());
+    }
+
     private TransactionSettings settingsOf(Item item) {
-        return handlers.of(item.message()).settings();
+        return handlerOf(item).settings();
     }
 
     /** One transaction. */
@@ -288,9 +296,8 @@ public final class BatchRunner {
         private int endOfList(int first) {
             var item = items.get(first);
             int end = first + 1;
-            if (handlers.ofList(item.message()) == null || !calls.interception().allowsLists()) return end;
-            while (end < items.size() && handlers.of(items.get(end).message()).equals(handlers.of(item.message())))
-                end++;
+            if (listHandlerOf(item) == null || !calls.interception().allowsLists()) return end;
+            while (end < items.size() && handlerOf(items.get(end)).equals(handlerOf(item))) end++;
             return end;
         }
     }
@@ -301,7 +308,7 @@ public final class BatchRunner {
                 .map(item -> (Message<Object>)
                         received(item.inbound().forHandler(item.content(), batch::connection), item.inbound()))
                 .toList();
-        var handler = (BatchHandler<Object>) requireNonNull(handlers.ofList(messages.getFirst()));
+        var handler = (BatchHandler<Object>) requireNonNull(listHandlerOf(list.getFirst()));
         Interception.Work<List<Item>> work = preparation -> batch.partWithoutCause(tx -> {
             preparation.in(tx);
             handler.on(messages, tx);
@@ -324,7 +331,7 @@ public final class BatchRunner {
         var message = received(item.inbound().forHandler(item.content(), batch::connection), item.inbound());
         var handler = own != null
                 ? own
-                : handlers.of(message)
+                : handlerOf(item)
                         .handler() // a batched subscription has no breaker
                         .by(BreakerGate.Permit.FREE, item.inbound().incoming());
         var interception = calls.interception();

@@ -67,7 +67,7 @@ public final class HandlerRunner {
     private AttemptOutcome run(Attempt attempt, Message<?> message, Content content) throws Exception {
         return switch (admit(attempt, message)) {
             case Admission.Handle() -> {
-                var bound = handlerOf(message, content.failure());
+                var bound = handlerOf(attempt, message, content.failure());
                 var caller = Thread.currentThread();
                 yield calls.run(
                         message,
@@ -84,8 +84,9 @@ public final class HandlerRunner {
         };
     }
 
-    private Handling.Bound handlerOf(Message<?> message, @Nullable Throwable unreadable) throws Exception {
-        if (unreadable == null) return handlers.of(message);
+    private Handling.Bound handlerOf(Attempt attempt, Message<?> message, @Nullable Throwable unreadable)
+            throws Exception {
+        if (unreadable == null) return handlers.of(message, attempt.message().incoming());
         var keeper = joint != null && unreadable instanceof UnknownTypeException
                 ? joint.keeperOfUnknown(message.type())
                 : null;

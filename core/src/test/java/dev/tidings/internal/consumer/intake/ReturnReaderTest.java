@@ -17,7 +17,6 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.ForwardingEnvironment;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
-import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.DeadLetterRecords;
 import dev.tidings.spi.store.Failure;
@@ -170,7 +169,7 @@ class ReturnReaderTest {
         var started = new ReturnReader(
                 Subscription.of(QUEUE).concurrency(8),
                 returns,
-                new MessageReader(noFormat(), MessageTypes.of(List.of()), Limits.DEFAULT),
+                new MessageReader(noFormat(), Limits.DEFAULT),
                 new Gates(
                         stopping,
                         new PauseGate(stopping, false),
