@@ -120,7 +120,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- This and the next four write the records of other programs. They must not replace the shop's Jackson 2. -->
+      <!-- This and the next five write the records of other programs. They must not replace the shop's Jackson 2. -->
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connect-plugins</artifactId>
       <version>3.7.1.Final</version>
@@ -136,6 +136,18 @@
         </exclusion>
         <exclusion>
           <groupId>org.apache.kafka</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.debezium</groupId>
+      <artifactId>debezium-connector-postgres</artifactId>
+      <version>3.7.1.Final</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>

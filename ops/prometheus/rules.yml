@@ -186,6 +186,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: topic {{ $labels.messaging_destination_name }} has partitions that Tidings does not use"
           action: "Stop its publishers, wait until all records are read, and run ./tidings kafka accept-partitions {{ $labels.messaging_destination_name }}."
+      - alert: TidingsTopicCompacted
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="topic-compacted"})
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} reads a compacted topic, so it can miss events"
+          action: "Run ./tidings doctor. Set cleanup.policy=delete, or list the topic in tidings.broker.kafka.compacted-topics."
       - alert: TidingsRetentionNear
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="retention-near"})
         for: 1m

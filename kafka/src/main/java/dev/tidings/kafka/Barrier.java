@@ -27,7 +27,9 @@ final class Barrier {
         this.cluster = cluster;
     }
 
-    void advance(List<Partition> fenced) {
+    void advance(List<Partition> all) {
+        // MovedKeys has the fences of the other topics.
+        var fenced = all.stream().filter(each -> !others.contains(each.id())).toList();
         if (fenced.isEmpty() || !looks.isOver()) return;
         if (nextFences.isEmpty()) {
             ends = cluster.topics().ends(others);

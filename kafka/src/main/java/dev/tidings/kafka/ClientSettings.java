@@ -78,7 +78,11 @@ final class ClientSettings {
         override(producer, "enable.idempotence", "true", "a retry could change the order");
         override(producer, "retries", null, "delivery.timeout.ms limits them");
         override(producer, "transactional.id", null, "the database's transaction decides");
-        override(producer, "partitioner.class", null, "the subject alone chooses the partition");
+        override(
+                producer,
+                "partitioner.class",
+                null,
+                "the subject alone chooses the partition. Other publishers of the same keys need the default partitioner");
         var inFlight = "max.in.flight.requests.per.connection";
         if (numberOf(producer, inFlight) > 5) override(producer, inFlight, "5", "a retry could change the order");
     }

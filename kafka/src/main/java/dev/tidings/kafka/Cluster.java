@@ -23,6 +23,9 @@ final class Cluster implements AutoCloseable {
     private final RegistryLog registryLog;
     private final Registry registry;
     private final ClientState state = new ClientState();
+    private final Growth growth = new Growth(this);
+    private final KeyTypes keyTypes = new KeyTypes(this);
+    private final Compaction compaction = new Compaction(this);
 
     Cluster(ClientSettings settings, Layout layout) {
         this.settings = settings;
@@ -65,6 +68,18 @@ final class Cluster implements AutoCloseable {
 
     Registry registry() {
         return registry;
+    }
+
+    Growth growth() {
+        return growth;
+    }
+
+    KeyTypes keyTypes() {
+        return keyTypes;
+    }
+
+    Compaction compaction() {
+        return compaction;
     }
 
     ClientState state() {

@@ -3,7 +3,10 @@ package dev.tidings.kafka;
 import dev.tidings.ConfigurationException;
 import dev.tidings.spi.Broker;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A factory for a {@link Broker} on Apache Kafka. An exchange is a topic, a queue is a consumer group, and the subject of
@@ -39,6 +42,7 @@ public final class KafkaBroker {
         private final Map<String, Object> producer = new HashMap<>();
         private final Map<String, Object> consumer = new HashMap<>();
         private final Map<String, Object> admin = new HashMap<>();
+        private final Set<String> compactedTopics = new HashSet<>();
         private String prefix = "tidings";
         private int partitions = 6;
         private boolean createsTopics = true;
@@ -101,9 +105,20 @@ public final class KafkaBroker {
             return this;
         }
 
+        /**
+         * Adds compacted topics of which this service needs only the latest record of each key (default none). Tidings
+         * reports each other compacted topic of a subscription as {@code topic-compacted}.
+         */
+        public Builder compactedTopics(String... topics) {
+            compactedTopics.addAll(List.of(topics));
+            return this;
+        }
+
         /** Returns the broker, which is not started yet. */
         public Broker build() {
-            return new KafkaClient(cluster());
+            var cluster = cluster();
+            cluster.compaction().allow(compactedTopics);
+            return new KafkaClient(cluster);
         }
 
         Cluster cluster() {

@@ -6,6 +6,7 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.change.BrokerNotes;
 import dev.tidings.internal.change.HostedService;
 import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.publish.DeclaredTypes;
 import dev.tidings.internal.sharing.QueueReaders;
 import dev.tidings.internal.sharing.ReaderTags;
 import dev.tidings.kafka.internal.KafkaOperations;
@@ -163,6 +164,7 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
     public <T> @Nullable T adapterPort(Class<T> port) {
         if (port == ReaderTags.class) return port.cast(cluster.settings().tags());
         if (port == HostedService.Host.class) return port.cast((HostedService.Host) supervisor.keeper()::serve);
+        if (port == DeclaredTypes.class) return port.cast(cluster.keyTypes());
         if (port == QueueReaders.class) return port.cast(new GroupMembers(cluster));
         return port == QueueAdmin.class ? port.cast(new KafkaQueueAdmin(cluster, supervisor)) : null;
     }

@@ -1,8 +1,11 @@
 package dev.tidings.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tidings.AttributeRules;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -11,16 +14,20 @@ final class Keys {
     /** A message type declares this header if the readers of its topic expect numbers as keys. It is not sent. */
     static final String TYPE = "kafka-key-type";
 
+    static final String TEXT = "text";
+    static final Set<String> TYPES = Set.of("long", "int", TEXT);
+
     private static final int LONGEST_SUBJECT = 255;
 
     private Keys() {}
 
     /**
-     * Writes a subject as Kafka's {@code LongSerializer} or {@code IntegerSerializer} does.
+     * Writes a subject as Kafka's {@code LongSerializer}, {@code IntegerSerializer} or {@code StringSerializer} does.
      *
+     * @param mustFit otherwise a subject that is no such number stays text
      * @throws IllegalArgumentException if the type is unknown, or the subject does not fit it
      */
-    static byte[] numberOf(String subject, String type) {
+    static byte[] of(String subject, String type, boolean mustFit) {
         try {
             return switch (type) {
                 case "long" ->
@@ -31,9 +38,11 @@ final class Keys {
                     ByteBuffer.allocate(Integer.BYTES)
                             .putInt(Integer.parseInt(subject))
                             .array();
-                default -> throw new IllegalArgumentException("the header " + TYPE + " must be long or int");
+                case TEXT -> subject.getBytes(UTF_8);
+                default -> throw new IllegalArgumentException("the header " + TYPE + " must be long, int or text");
             };
         } catch (NumberFormatException e) {
+            if (!mustFit) return subject.getBytes(UTF_8);
             throw new IllegalArgumentException("the subject is no number that fits " + TYPE + "=" + type);
         }
     }

@@ -38,6 +38,7 @@ final class Member implements ConsumerRebalanceListener {
     private final TopicGuard guard;
     private final Commits commits;
     private final Barrier barrier;
+    private final MovedKeys movedKeys;
     private final Map<TopicPartition, Partition> owned = new HashMap<>();
     private final Interval positions = new Interval(Duration.ofSeconds(1));
     private boolean isWorking;
@@ -57,6 +58,7 @@ final class Member implements ConsumerRebalanceListener {
                 sources.stream().filter(each -> !each.name().equals(ownTopic)).toList(),
                 dispatcher,
                 cluster);
+        this.movedKeys = new MovedKeys(queue, dispatcher, cluster);
         consumer.subscribe(topics.keySet(), this);
     }
 
@@ -82,6 +84,7 @@ final class Member implements ConsumerRebalanceListener {
         if (positions.isOver()) unlessOutage(this::notePositions);
         commits.advance(owned.values());
         if (cluster.state().isConnected()) unlessOutage(() -> barrier.advance(fenced));
+        if (cluster.state().isConnected()) unlessOutage(movedKeys::advance);
     }
 
     /**
@@ -110,10 +113,12 @@ final class Member implements ConsumerRebalanceListener {
         for (var id : records.partitions()) {
             var partition = requireNonNull(owned.get(id), "records of a partition that is not assigned");
             var all = records.records(id);
+            if (isOrdered && !id.topic().equals(ownTopic)) movedKeys.fence(partition, all);
             var wanted = new ArrayList<Fetched>(all.size());
             long to = all.getLast().offset() + 1;
             for (var record : all) {
                 var key = Records.routingKey(record);
+                if (key == null) cluster.growth().metForeignRecord(partition.topic());
                 var verdict =
                         id.topic().equals(ownTopic) ? BindingFilter.Verdict.DELIVER : filter.judge(id.topic(), key);
                 if (verdict == BindingFilter.Verdict.DELIVER)

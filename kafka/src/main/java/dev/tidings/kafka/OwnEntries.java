@@ -17,7 +17,8 @@ record OwnEntries(RegistryTable table, Layout layout) {
 
     private static final String ORIGINAL = "original";
     private static final String HERE = "here";
-    private static final Set<String> ABOUT_A_QUEUE = Set.of("queue", "start", "offset", "unbound", "lost", "mirrored");
+    private static final Set<String> ABOUT_A_QUEUE =
+            Set.of("queue", "start", "offset", "unbound", "lost", "mirrored", "compacted");
 
     /** Returns the queues whose entries no shared topic has. */
     Set<String> unshared() {

@@ -49,7 +49,12 @@ final class Publishing {
             if (mustRoute && !message.exchange().isEmpty() && !holds(() -> registry.routes(name, message.routingKey())))
                 return unroutable(message);
             if (!holds(() -> registry.partitionsOf(topic) > 0)) registry.addTopics(List.of(topic));
-            return send(Records.outgoing(message, key, name, registry.partitionsOf(topic)));
+            return send(Records.outgoing(
+                    message,
+                    key,
+                    name,
+                    registry.partitionsOf(topic),
+                    cluster.keyTypes().of(topic)));
         } catch (KafkaException | IllegalStateException e) {
             return completedFuture(notSent(e));
         } catch (IllegalArgumentException | ArithmeticException e) {

@@ -30,7 +30,7 @@ final class Records {
     /** The topic and the routing key. Other programs copy headers to other topics, where ours mean nothing. */
     private static final String ROUTE = "tidings-route";
 
-    private static final String CONTENT_TYPE = "content-type";
+    static final String CONTENT_TYPE = "content-type";
     private static final String CONTENT_ENCODING = "content-encoding";
     private static final String ID = "tidings-id";
     private static final String CORRELATION_ID = "tidings-correlation-id";
@@ -44,25 +44,34 @@ final class Records {
 
     private static final Set<String> OURS = Set.of(
             ID, CORRELATION_ID, REPLY_TO, TYPE, APP, TIME, Keys.TYPE, ForeignRecords.KEY, ForeignRecords.TOMBSTONE);
-    private static final String ATTRIBUTE = "cloudEvents_";
-    private static final String ATTRIBUTE_ON_KAFKA = "ce_";
+    static final String ATTRIBUTE = "cloudEvents_";
+    static final String ATTRIBUTE_ON_KAFKA = "ce_";
 
     private Records() {}
 
-    /** Chooses the partition as Kafka's own producer does. The record gets the time of sending, for the retention. */
+    /**
+     * Chooses the partition as Kafka's own producer does. The record gets the time of sending, for the retention.
+     *
+     * @param keysOfTopic their type, which wins over that of a waiting message
+     */
     static ProducerRecord<byte[], byte[]> outgoing(
-            OutgoingMessage message, @Nullable String orderedBy, String topic, int partitions) {
+            OutgoingMessage message,
+            @Nullable String orderedBy,
+            String topic,
+            int partitions,
+            @Nullable String keysOfTopic) {
         var properties = message.properties();
         // The key of a transaction only chooses the partition. A compacted topic would keep one record for it.
         var transaction = Objects.equals(orderedBy, properties.text(TransactionOrder.HEADER)) ? orderedBy : null;
         var subject = transaction == null ? orderedBy : null;
         var name = subject != null ? subject : properties.messageId();
         var key = name == null ? null : name.getBytes(UTF_8);
-        var keyType = message.exchange().isEmpty() ? null : properties.text(Keys.TYPE);
-        if (keyType != null && subject != null) key = Keys.numberOf(subject, keyType);
+        var ownType = message.exchange().isEmpty() ? null : properties.text(Keys.TYPE);
+        var keyType = keysOfTopic != null ? keysOfTopic : ownType;
+        if (keyType != null && subject != null) key = Keys.of(subject, keyType, keyType.equals(ownType));
         var hashed = transaction == null ? key : transaction.getBytes(UTF_8);
-        int partition = hashed == null ? 0 : Utils.toPositive(Utils.murmur2(hashed)) % partitions;
-        if (keyType != null && subject == null) key = null; // the id is no number
+        int partition = hashed == null ? 0 : partitionOf(hashed, partitions);
+        if (keyType != null && !keyType.equals(Keys.TEXT) && subject == null) key = null; // the id is no number
         var record = new ProducerRecord<byte[], byte[]>(topic, partition, key, message.body());
         var headers = record.headers();
         properties
@@ -83,11 +92,25 @@ final class Records {
         return record;
     }
 
+    private static int partitionOf(byte[] key, int partitions) {
+        return Utils.toPositive(Utils.murmur2(key)) % partitions;
+    }
+
+    /** Returns whether a publisher that knows so many partitions could have chosen that of the record. */
+    static boolean isPlacedBy(ConsumerRecord<byte[], byte[]> record, int partitions) {
+        if (record.key() == null) return record.partition() < partitions;
+        if (partitionOf(record.key(), partitions) == record.partition()) return true;
+        var transaction = record.headers().lastHeader(TransactionOrder.HEADER);
+        return transaction != null
+                && transaction.value() != null
+                && partitionOf(transaction.value(), partitions) == record.partition();
+    }
+
     private static void add(Headers headers, String name, @Nullable Object value) {
         if (value != null) headers.add(name, HeaderValues.write(value));
     }
 
-    private static String renamed(String name, String prefix, String other) {
+    static String renamed(String name, String prefix, String other) {
         return name.startsWith(prefix) ? other + name.substring(prefix.length()) : name;
     }
 
@@ -157,6 +180,7 @@ final class Records {
 
     private static MessageProperties foreign(ConsumerRecord<byte[], byte[]> record, String topicId) {
         var headers = headersOf(record, HeaderValues::textOrBytes);
+        SpringHeaders.decode(headers);
         if (hasCopiedHeaders(record)) removeCopiedAttributes(headers);
         headers.keySet().removeAll(OURS);
         var key = record.key() == null ? null : Keys.subjectOf(record.key());

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * lost QUEUE TOPIC PARTITION OFFSET           the number of lost records, 0 if unknown
  * temporary ADDRESS                           the time of renewal, the topic for replies, and pairs of TOPIC PATTERN
  * </pre>
+ *
+ * <p>{@link Growth}, {@link KeyTypes} and {@link Compaction} describe their own entries.
  */
 final class Registry {
     /** The owner of a temporary queue renews it so often. */
@@ -174,7 +176,7 @@ final class Registry {
         remove(keysBelow("unbound", queue));
         remove(bindingsOf(queue).keySet().stream().flatMap(topic -> keysBelow("binding", topic, queue)));
         remove(Stream.concat(keysBelow("lost", queue), keysBelow("topic", ownTopic)));
-        remove(Stream.of(key("queue", queue)));
+        remove(Stream.of(key("compacted", queue), key("queue", queue)));
     }
 
     private Stream<String> keysBelow(Object... words) {

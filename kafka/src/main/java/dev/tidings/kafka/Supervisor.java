@@ -172,11 +172,17 @@ final class Supervisor {
             cluster.state().disconnected("the topic " + shared + " is missing");
             return missing;
         }
+        for (var topic : present.values()) {
+            if (!topology.exchanges().contains(topic.name())) continue;
+            cluster.growth().record(topic);
+            cluster.keyTypes().record(topic);
+        }
         registry.addTopics(present.values());
         bind(topology);
         registry.addQueues(topology.queues().stream()
                 .filter(queue -> !missing.containsKey(cluster.layout().topicOf(queue)))
                 .toList());
+        cluster.compaction().record(topology);
         keeper.copyLater();
         // Otherwise the relay could publish an event before the service's own queue is bound.
         if (topology.equals(wanted))

@@ -60,6 +60,11 @@ final class Survey {
         var troubles = new ArrayList<Trouble>();
         for (var queue : consumed)
             new Losses(cluster, queue, reading.groups().get(queue)).trouble().ifPresent(troubles::add);
+        for (var queue : consumed)
+            cluster.compaction().troubleOf(queue, topics).ifPresent(trouble -> {
+                cluster.compaction().warn(trouble);
+                troubles.add(trouble);
+            });
         var retention = new Retention(cluster.admin(), topics, heads);
         reading.groups().forEach((queue, group) -> retention.of(queue, group).ifPresent(troubles::add));
         topics.forEach((name, settings) -> {
@@ -96,8 +101,7 @@ final class Survey {
                 unchecked.put(queue, "the retention of " + String.join(", ", hidden) + " is unknown");
         });
         var missing = names.stream().filter(cluster.topics()::isMissing).collect(Collectors.toSet());
-        return new KafkaOperations.State(
-                queues, unchecked, troubles(), topicsThat(each -> each.hasPolicy("compact")), missing);
+        return new KafkaOperations.State(queues, unchecked, troubles(), missing);
     }
 
     private Set<String> topicsThat(Predicate<TopicSettings> condition) {

@@ -39,7 +39,7 @@ class RecordsTest {
     }
 
     private static ProducerRecord<byte[], byte[]> written(MessageProperties properties, @Nullable String subject) {
-        return Records.outgoing(new OutgoingMessage("orders", "placed", properties, BODY), subject, "orders", 6);
+        return Records.outgoing(new OutgoingMessage("orders", "placed", properties, BODY), subject, "orders", 6, null);
     }
 
     private static IncomingMessage read(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers) {
@@ -130,6 +130,32 @@ class RecordsTest {
                 .isThrownBy(() -> written(withKeyType("long"), "ada"))
                 .withMessageNotContaining("ada");
         assertThatIllegalArgumentException().isThrownBy(() -> written(withKeyType("uuid"), "7"));
+    }
+
+    @Test
+    void the_keys_of_the_topic_win_over_those_of_a_waiting_message() {
+        for (var properties : List.of(PROPERTIES, withKeyType("int"), withKeyType("text"))) {
+            var message = new OutgoingMessage("orders", "placed", properties, BODY);
+
+            assertThat(Records.outgoing(message, "258", "orders", 6, "long").key())
+                    .containsExactly(0, 0, 0, 0, 0, 0, 1, 2);
+            assertThat(Records.outgoing(message, "ada", "orders", 6, "long").key())
+                    .isEqualTo(bytes("ada"));
+            assertThat(Records.outgoing(message, "258", "orders", 6, "text").key())
+                    .isEqualTo(bytes("258"));
+        }
+    }
+
+    @Test
+    void only_the_data_of_a_whole_cloud_event_loses_its_schema() {
+        var start = "{\"id\":\"1\",\"specversion\":\"1.0\",\"data\":";
+        var event = start + ENVELOPE + "{\"a\":1}},\"more\":2}";
+
+        assertThat(bodyOf(event)).isEqualTo(start + "{\"a\":1},\"more\":2}");
+        for (int end = 0; end < event.indexOf(",\"more"); end++)
+            assertThat(bodyOf(event.substring(0, end))).isEqualTo(event.substring(0, end));
+        assertThat(List.of(event.replace("specversion", "version"), "{\"id\":" + event + "}", start + "\"{}\"}"))
+                .allSatisfy(other -> assertThat(bodyOf(other)).isEqualTo(other));
     }
 
     @Test

@@ -1,17 +1,25 @@
 package dev.tidings.kafka;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.tidings.kafkaserver.KafkaCluster;
 import dev.tidings.kafkaserver.KafkaNode;
 import dev.tidings.spi.Broker;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +58,26 @@ final class SharedKafka implements BrokerFixture {
         var all = new HashMap<>(more);
         all.put("bootstrap.servers", cluster().bootstrapServers());
         return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    /** Reads a topic from its beginning. */
+    static List<ConsumerRecord<byte[], byte[]>> records(String topic, int count) {
+        var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+        var settings = Map.<String, Object>of(
+                "bootstrap.servers",
+                cluster().bootstrapServers(),
+                "auto.offset.reset",
+                "earliest",
+                "fetch.max.wait.ms",
+                10);
+        try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(new Topic(topic, "", consumer.partitionsFor(topic).size()).partitions());
+            await().until(() -> {
+                consumer.poll(Duration.ofMillis(50)).forEach(records::add);
+                return records.size() == count;
+            });
+        }
+        return records;
     }
 
     @Override

@@ -27,6 +27,7 @@ record KafkaSettings(Map<String, Object> producer, Map<String, Object> consumer,
                 .admin(clients.admin)
                 .prefix(settings.kafka().prefix())
                 .partitions(settings.kafka().partitions())
+                .compactedTopics(settings.kafka().compactedTopics().toArray(String[]::new))
                 .createTopics(settings.topology() == TopologyMode.DECLARE);
     }
 

@@ -105,6 +105,7 @@ final class TidingsHealth {
                     SNAPSHOT_OLD,
                     REPLICAS_FEW,
                     PARTITIONS_CHANGED,
+                    TOPIC_COMPACTED,
                     RETENTION_NEAR,
                     RECORDS_LOST -> byName(found, same -> same.getFirst().reason());
             case QUEUE_LATE, OVER_AGE_BUDGET, TICK_OVERDUE, PROJECTION_STOPPED ->

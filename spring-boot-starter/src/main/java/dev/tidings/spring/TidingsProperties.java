@@ -145,10 +145,12 @@ record TidingsProperties(
      *
      * @param prefix Prefix of the topics of Tidings itself. All services that exchange messages use the same one.
      * @param partitions Partitions of a topic that Tidings creates. At most so many instances share its messages.
+     * @param compactedTopics Compacted topics of which this service needs only the latest record of each key.
      */
     record KafkaTopics(
             @DefaultValue("tidings") String prefix,
-            @DefaultValue("6") int partitions) {
+            @DefaultValue("6") int partitions,
+            @DefaultValue List<String> compactedTopics) {
         KafkaTopics {
             if (partitions < 1)
                 throw new InvalidPropertyException(

@@ -28,6 +28,7 @@ import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.ObservedBroker;
 import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.publish.DeclaredTypes;
 import dev.tidings.internal.publish.Messaging;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
@@ -103,6 +104,8 @@ public final class Assembly {
         this.broker = ObservedBroker.of(ports.broker(), listeners, environment);
         var types = application.allTypes();
         application.requireTypesFit(ports.format(), types);
+        var declaredTypes = broker.adapterPort(DeclaredTypes.class);
+        if (declaredTypes != null) declaredTypes.declare(types);
         this.format = KeyedFormat.of(
                 ports.format(), store == null ? null : store.personalKeys(), settings.masterKeys(), types);
         var interception = blueprint.observers().interception().with(tracing, ports.chosenTransactions());

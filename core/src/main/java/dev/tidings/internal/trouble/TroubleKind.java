@@ -79,6 +79,8 @@ public enum TroubleKind {
     REPLICAS_FEW(WARNING, BROKER, "A topic has too few replicas", faces("fewReplicas", "ReplicasFew", Page.FLOW)),
     PARTITIONS_CHANGED(
             WARNING, BROKER, "A topic has new partitions", faces("changedPartitions", "PartitionsChanged", Page.FLOW)),
+    TOPIC_COMPACTED(
+            WARNING, BROKER, "A queue reads a compacted topic", faces("compactedTopics", "TopicCompacted", Page.QUEUE)),
     RETENTION_NEAR(
             ERROR,
             BROKER,

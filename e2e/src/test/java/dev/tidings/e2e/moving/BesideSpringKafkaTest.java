@@ -8,11 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.acme.Gift;
 import com.acme.Order;
 import dev.tidings.EventClass;
+import dev.tidings.Message;
 import dev.tidings.RawData;
 import dev.tidings.Subscription;
 import java.math.BigDecimal;
+import java.net.URI;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -30,6 +36,7 @@ import org.springframework.kafka.support.JsonKafkaHeaderMapper;
 import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
 import org.springframework.messaging.MessageHeaders;
+import org.springframework.util.MimeTypeUtils;
 
 /** Tidings and Spring Kafka's template, serializers and header mapper on one topic. */
 @Tag("faults")
@@ -132,6 +139,45 @@ class BesideSpringKafkaTest {
         assertThat(effect.headers().lastHeader("ce_id"))
                 .isEqualTo(cause.headers().lastHeader("ce_id"));
         assertThat(topic.next().data()).isEqualTo(GIFT);
+    }
+
+    @Test
+    @SuppressWarnings("removal") // the mapper for Jackson 2, which Spring Boot 3 uses
+    void attributes_that_the_header_mapper_writes_as_json_are_read() {
+        topic.read(topic.subscription().on(Order.class, topic.handler()));
+        var encoding = new JsonKafkaHeaderMapper();
+        encoding.setEncodeStrings(true);
+        var source = URI.create("https://acme.example/orders");
+        var time = Instant.now();
+
+        for (var mapper : List.of(
+                new JsonKafkaHeaderMapper(),
+                encoding,
+                new org.springframework.kafka.support.DefaultKafkaHeaderMapper())) {
+            var id = UUID.randomUUID();
+            var record = new ProducerRecord<String, Object>(topic.name(), "7", ORDER);
+            var attributes = Map.<String, Object>of(
+                    "ce_specversion",
+                    "1.0",
+                    "ce_id",
+                    id,
+                    "ce_source",
+                    source,
+                    "ce_type",
+                    "order.placed",
+                    "ce_subject",
+                    "\"7\"",
+                    "ce_time",
+                    time.atOffset(ZoneOffset.UTC),
+                    "content-type",
+                    MimeTypeUtils.APPLICATION_JSON);
+            mapper.fromHeaders(new MessageHeaders(attributes), record.headers());
+            send(new StringSerializer(), record);
+
+            assertThat(topic.next())
+                    .extracting(Message::id, Message::source, Message::subject, Message::time, Message::data)
+                    .containsExactly(id.toString(), source, "\"7\"", time, ORDER);
+        }
     }
 
     @Test

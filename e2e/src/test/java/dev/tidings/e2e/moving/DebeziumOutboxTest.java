@@ -1,11 +1,13 @@
 package dev.tidings.e2e.moving;
 
 import static dev.tidings.Place.header;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.acme.Gift;
 import dev.tidings.EventClass;
 import dev.tidings.RawData;
+import io.debezium.converters.CloudEventsConverter;
 import io.debezium.data.Envelope;
 import io.debezium.data.Json;
 import io.debezium.transforms.outbox.EventRouter;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -37,7 +40,12 @@ class DebeziumOutboxTest {
             .field("type", Schema.STRING_SCHEMA)
             .field("payload", Json.builder().optional().build())
             .build();
-    private static final Schema SOURCE = SchemaBuilder.struct().build();
+    private static final Schema SOURCE = SchemaBuilder.struct()
+            .field("connector", Schema.STRING_SCHEMA)
+            .field("name", Schema.STRING_SCHEMA)
+            .field("db", Schema.OPTIONAL_STRING_SCHEMA)
+            .field("ts_ms", Schema.INT64_SCHEMA)
+            .build();
     private static final Envelope CHANGE = Envelope.defineSchema()
             .withName("shop.public.outbox.Envelope")
             .withRecord(ROW)
@@ -79,6 +87,58 @@ class DebeziumOutboxTest {
             }
     }
 
+    @Test
+    void a_cloud_event_is_read_with_and_without_the_schema_of_its_data() throws Exception {
+        topic.start(application -> application
+                .event(EventClass.of(Gift.class, "order.gift-added").exchange(topic.name()))
+                .subscribe(topic.subscription().on(Gift.class, topic.handler())));
+
+        for (boolean hasSchema : List.of(false, true)) {
+            var id = UUID.randomUUID().toString();
+            topic.send(cloudEvent(routed(id, PAYLOAD, true), hasSchema));
+
+            var message = topic.next();
+            assertThat(message.data()).isEqualTo(new Gift(7, "\"zoë},\\\"@example.org"));
+            assertThat(message.id()).isEqualTo(id);
+        }
+    }
+
+    /** In a connector, the transformation {@code HeaderFrom} adds these headers. */
+    private static ProducerRecord<byte[], byte[]> cloudEvent(SourceRecord routed, boolean hasSchema) throws Exception {
+        routed.headers()
+                .addString("type", "order.gift-added")
+                .addString("op", "c")
+                .addStruct("source", source());
+        var name = routed.topic();
+        var headers = new RecordHeaders();
+        try (var json = new JsonConverter();
+                var events = new CloudEventsConverter()) {
+            json.configure(Map.of("converter.type", "header"));
+            for (var each : routed.headers())
+                headers.add(each.key(), json.fromConnectHeader(name, each.key(), each.schema(), each.value()));
+            events.configure(
+                    Map.of(
+                            "metadata.source",
+                            "header,dataSchemaName:generate",
+                            "extension.attributes.enable",
+                            "false",
+                            "json.schemas.enable",
+                            Boolean.toString(hasSchema)),
+                    false);
+            var value = events.fromConnectData(name, headers, routed.valueSchema(), routed.value());
+            assertThat(new String(value, UTF_8).contains("\"schema\":")).isEqualTo(hasSchema);
+            return new ProducerRecord<>(name, null, "c-7".getBytes(UTF_8), value, headers);
+        }
+    }
+
+    private static Struct source() {
+        return new Struct(SOURCE)
+                .put("connector", "postgresql")
+                .put("name", "shop")
+                .put("db", "shop")
+                .put("ts_ms", System.currentTimeMillis());
+    }
+
     private SourceRecord routed(String id, @Nullable String payload, boolean isExpanded) {
         var row = new Struct(ROW)
                 .put("id", id)
@@ -86,7 +146,7 @@ class DebeziumOutboxTest {
                 .put("aggregateid", "c-7")
                 .put("type", "GiftAdded")
                 .put("payload", payload);
-        var insert = CHANGE.create(row, new Struct(SOURCE), Instant.now());
+        var insert = CHANGE.create(row, source(), Instant.now());
         try (var router = new EventRouter<SourceRecord>()) {
             router.configure(Map.of(
                     "route.topic.replacement",

@@ -71,10 +71,14 @@ final class SharedTopic implements AfterEachCallback {
     }
 
     Tidings start(UnaryOperator<Tidings.Builder> more) {
+        return start("reader", more);
+    }
+
+    Tidings start(String service, UnaryOperator<Tidings.Builder> more) {
         var tidings = more.apply(Tidings.builder()
                         .startTimeout(Patience.OF_CONTRACTS)
-                        .source("urn:test:reader")
-                        .broker(KafkaBroker.builder(SharedKafka.servers(), "reader")
+                        .source("urn:test:" + service)
+                        .broker(KafkaBroker.builder(SharedKafka.servers(), service)
                                 .partitions(partitions)
                                 .build())
                         .store(InMemoryStore.create())

@@ -49,6 +49,8 @@ final class KafkaCases {
                 ward -> new KafkaCases(ward).unflushed(),
                 TroubleKind.PARTITIONS_CHANGED,
                 ward -> new KafkaCases(ward).enlarged(),
+                TroubleKind.TOPIC_COMPACTED,
+                ward -> new KafkaCases(ward).compacted(),
                 TroubleKind.RETENTION_NEAR,
                 ward -> new KafkaCases(ward).nearlyFull(),
                 TroubleKind.RECORDS_LOST,
@@ -63,6 +65,11 @@ final class KafkaCases {
     private Remedy enlarged() throws Exception {
         admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(2))).all().get();
         return () -> operator.once(kafka -> kafka.acceptPartitions(topic));
+    }
+
+    private Remedy compacted() throws Exception {
+        set("cleanup.policy", "compact");
+        return () -> set("cleanup.policy", "delete");
     }
 
     private Remedy nearlyFull() throws Exception {

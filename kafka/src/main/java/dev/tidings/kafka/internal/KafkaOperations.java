@@ -54,7 +54,6 @@ public interface KafkaOperations extends AutoCloseable {
             Map<String, Queue> queues,
             Map<String, String> unchecked,
             List<Trouble> troubles,
-            Set<String> compactedTopics,
             Set<String> missingTopics) {}
 
     /** The result of a decision, in sentences. If it is not done, nothing has changed. */

@@ -28,6 +28,9 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
                 "Tidings keeps the former number, so each subject stays in order. To use all partitions,"
                         + " stop the publishers, wait until all records are read, and run: " + VERB
                         + "accept-partitions " + name;
+            case TOPIC_COMPACTED ->
+                "Set cleanup.policy=delete, unless the subscriber needs only the latest record of each key."
+                        + " In that case, list the topic in its tidings.broker.kafka.compacted-topics.";
             case RETENTION_NEAR ->
                 "Raise the topic's retention now, because Kafka also deletes unread records."
                         + " Then start, resume or speed up the subscriber.";
@@ -56,9 +59,7 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
 
     List<Finding> ofGroup(KafkaOperations.State state) {
         var findings = new ArrayList<>(ofMembers());
-        if (state.compactedTopics().contains(queue.topic())) findings.add(compacted(queue.topic()));
         for (var topic : queue.bindings().keySet()) {
-            if (state.compactedTopics().contains(topic)) findings.add(compacted(topic));
             if (state.missingTopics().contains(topic))
                 findings.add(Finding.error(
                         "topic-missing",
@@ -99,15 +100,6 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
                                         + "remove-queue " + watched.name()))
                 .saying("Its consumer group has no members, and " + Sentences.count(unread, "unread record") + ".");
         return unread == 0 ? finding.asWarning() : finding;
-    }
-
-    private Finding compacted(String topic) {
-        return Finding.warning(
-                "topic-compacted",
-                about(),
-                "its topic " + topic
-                        + " is compacted, so Kafka may drop an unread record when its key gets a newer one",
-                "Set cleanup.policy=delete, unless the subscriber needs only the latest record of each key.");
     }
 
     List<Finding> ofDeadLetters() {

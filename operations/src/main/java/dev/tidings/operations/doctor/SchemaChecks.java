@@ -79,6 +79,7 @@ final class SchemaChecks {
                     SNAPSHOT_OLD,
                     REPLICAS_FEW,
                     PARTITIONS_CHANGED,
+                    TOPIC_COMPACTED,
                     RETENTION_NEAR,
                     RECORDS_LOST,
                     DATABASE_SILENT -> List.of();
