@@ -54,6 +54,7 @@ public final class KafkaCluster implements AutoCloseable {
         private final IntSupplier ports;
         private final List<Proxied> proxied = new ArrayList<>();
         private int size = 1;
+        private String version = KafkaJars.VERSION;
         private IntFunction<Map<String, String>> more = id -> Map.of();
         private List<String> jvmOptions = List.of(
                 "-Xmx256m",
@@ -71,6 +72,12 @@ public final class KafkaCluster implements AutoCloseable {
         /** Sets the number of nodes (default 1). Their ids begin with 0. */
         public Builder nodes(int size) {
             this.size = size;
+            return this;
+        }
+
+        /** Sets the release of Kafka, in place of the system property {@code tidings.kafka.version}. */
+        public Builder version(String version) {
+            this.version = version;
             return this;
         }
 
@@ -125,7 +132,7 @@ public final class KafkaCluster implements AutoCloseable {
                             .collect(Collectors.joining(",")));
             for (var listener : proxied) if (listener.node() == id) add(listener, settings);
             settings.putAll(more.apply(id));
-            return new KafkaNode(id, port, home, settings, jvmOptions);
+            return new KafkaNode(id, port, home, settings, new KafkaNode.Program(version, jvmOptions));
         }
 
         private static void add(Proxied listener, Properties settings) {

@@ -13,21 +13,21 @@ import java.util.concurrent.TimeUnit;
 
 /** The class path of a server. Maven downloads it at the first use, into the checkout's {@code target/kafka}. */
 final class KafkaJars {
-    private static final String VERSION = System.getProperty("tidings.kafka.version", "4.4.0");
+    static final String VERSION = System.getProperty("tidings.kafka.version", "4.4.0");
     private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies";
     private static final int LONGEST_DOWNLOAD_MINUTES = 15;
 
     private KafkaJars() {}
 
-    static String classPath() throws IOException, InterruptedException {
-        return classPath("kafka_2.13", VERSION);
+    static String classPath(String version) throws IOException, InterruptedException {
+        return classPath("kafka_2.13", version, version);
     }
 
     static String classPathOfMirrorMaker() throws IOException, InterruptedException {
-        return classPath("connect-mirror", VERSION + "-mirror");
+        return classPath("connect-mirror", VERSION, VERSION + "-mirror");
     }
 
-    private static synchronized String classPath(String artifact, String folder)
+    private static synchronized String classPath(String artifact, String version, String folder)
             throws IOException, InterruptedException {
         var own = ownCode();
         var directory =
@@ -36,7 +36,7 @@ final class KafkaJars {
         try (var lock =
                 FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock(); // against other JVMs; it ends with the channel
-            if (!Files.isDirectory(jars)) Files.move(download(artifact, directory), jars);
+            if (!Files.isDirectory(jars)) Files.move(download(artifact, version, directory), jars);
         }
         return jars + "/*" + File.pathSeparator + own;
     }
@@ -55,7 +55,8 @@ final class KafkaJars {
         return Path.of("target").toAbsolutePath();
     }
 
-    private static Path download(String artifact, Path directory) throws IOException, InterruptedException {
+    private static Path download(String artifact, String version, Path directory)
+            throws IOException, InterruptedException {
         try (var pom = requireNonNull(KafkaJars.class.getResourceAsStream("server-pom.xml"))) {
             Files.write(directory.resolve("pom.xml"), pom.readAllBytes());
         }
@@ -65,7 +66,7 @@ final class KafkaJars {
                         "-B",
                         COPY,
                         "-Dkafka.artifact=" + artifact,
-                        "-Dkafka.version=" + VERSION,
+                        "-Dkafka.version=" + version,
                         "-DoutputDirectory=partial")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -74,7 +75,7 @@ final class KafkaJars {
         var maven = command.start();
         try {
             if (!maven.waitFor(LONGEST_DOWNLOAD_MINUTES, TimeUnit.MINUTES) || maven.exitValue() != 0)
-                throw new IOException("Maven could not download Kafka " + VERSION + ". See " + log);
+                throw new IOException("Maven could not download Kafka " + version + ". See " + log);
             return directory.resolve("partial");
         } finally {
             maven.destroyForcibly();

@@ -31,16 +31,18 @@ public final class KafkaNode {
     private final int port;
     private final Path directory;
     private final Properties settings;
-    private final List<String> jvmOptions;
+    private final Program program;
     private @Nullable Process process; // guarded by this
     private volatile long earlierLogBytes;
 
-    KafkaNode(int id, int port, Path directory, Properties settings, List<String> jvmOptions) {
+    record Program(String version, List<String> jvmOptions) {}
+
+    KafkaNode(int id, int port, Path directory, Properties settings, Program program) {
         this.id = id;
         this.port = port;
         this.directory = directory;
         this.settings = settings;
-        this.jvmOptions = jvmOptions;
+        this.program = program;
     }
 
     public int id() {
@@ -78,10 +80,10 @@ public final class KafkaNode {
             if (Files.isExecutable(Path.of("/usr/bin/setsid"))) command.add("/usr/bin/setsid");
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(JVM_OPTIONS);
-            command.addAll(jvmOptions);
+            command.addAll(program.jvmOptions());
             command.addAll(List.of(
                     "-cp",
-                    KafkaJars.classPath() + File.pathSeparator + directory.resolveSibling("plugins"),
+                    KafkaJars.classPath(program.version()) + File.pathSeparator + directory.resolveSibling("plugins"),
                     NodeMain.class.getName(),
                     file.toString(),
                     settings.getProperty("cluster.id", CLUSTER)));
