@@ -4,7 +4,6 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.internal.publish.DeclaredTypes;
 import dev.tidings.spi.MessageTypes;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,7 +37,7 @@ final class KeyTypes implements DeclaredTypes {
         for (var each : types.all()) {
             var type = each.headers().get(Keys.TYPE);
             if (type == null || !Keys.TYPES.contains(type) || !each.isBound()) continue;
-            for (var topic : List.of(each.exchange())) {
+            for (var topic : each.exchanges()) {
                 var otherClass = classes.put(topic, each.javaClass().getName());
                 var other = declared.put(topic, type);
                 if (other != null && !other.equals(type))
