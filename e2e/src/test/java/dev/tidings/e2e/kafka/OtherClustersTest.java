@@ -3,6 +3,7 @@ package dev.tidings.e2e.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.NotPublishedException;
 import dev.tidings.Tidings;
 import dev.tidings.kafkaserver.KafkaCluster;
 import dev.tidings.testkit.rabbit.FreePort;
@@ -88,8 +89,10 @@ class OtherClustersTest {
                     .settings(id -> settings)
                     .start()) {
                 ledger.write(second.bootstrapServers(), 1, 5);
-                service.publisher().publish(new Ledger.Entry(5));
 
+                ledger.awaitEffects(5);
+                await().ignoreExceptionsInstanceOf(NotPublishedException.class)
+                        .untilAsserted(() -> service.publisher().publish(new Ledger.Entry(5)));
                 ledger.awaitEffects(6);
                 service.close();
             }
