@@ -39,6 +39,7 @@ final class SecureKafka {
 
     private final int port = FreePort.take();
     private final Authority authority;
+    private final Path trustStore;
     private final String servers;
     private final Admin admin;
 
@@ -46,6 +47,7 @@ final class SecureKafka {
         var directory = Files.createDirectories(
                 Path.of("target", "kafka-" + UUID.randomUUID()).toAbsolutePath());
         authority = new Authority(directory, "localhost", "stranger");
+        trustStore = Files.copy(authority.storeFile("stranger"), directory.resolve("trusted.p12"));
         int plain = FreePort.take();
         int controller = FreePort.take();
         var others = "CLIENT://127.0.0.1:" + plain + ",CONTROLLER://127.0.0.1:" + controller;
@@ -134,7 +136,7 @@ final class SecureKafka {
                         "sasl.jaas.config",
                         MODULE + " required username=" + user + " password=\"s3cret \\\"of\\\\ all;\";",
                         "ssl.truststore.location",
-                        authority.storeFile("stranger").toString(),
+                        trustStore.toString(),
                         "ssl.truststore.password",
                         Authority.PASSWORD));
     }
