@@ -14,10 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +58,11 @@ final class Calls {
                 .anyMatch(cause -> cause instanceof RetriableException
                         || cause instanceof InterruptException
                         || String.valueOf(cause.getMessage()).startsWith("No resolvable bootstrap urls"));
+    }
+
+    /** Returns whether an admin client may repeat this failure for minutes, without asking a server. */
+    static boolean disablesAdmin(Throwable failure) {
+        return failure instanceof AuthenticationException || failure instanceof UnsupportedVersionException;
     }
 
     static String reasonOf(Throwable failure) {

@@ -2,12 +2,17 @@ package dev.tidings.kafka;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.sharing.ReaderTags;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -29,6 +34,7 @@ final class ClientSettings {
 
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
     private static final AtomicInteger CLIENTS = new AtomicInteger();
+    private static final Pattern ADDRESS = Pattern.compile("([\\w.%:-]+)]?:(\\d{1,5})\\b");
 
     private final Map<String, Object> producer;
     private final Map<String, Object> consumer;
@@ -100,8 +106,11 @@ final class ClientSettings {
         int fetchWait = numberOf(consumer, "fetch.max.wait.ms");
         if (fetchWait >= numberOf(consumer, "request.timeout.ms")) // each fetch of an idle topic would time out
         consumer.put("request.timeout.ms", fetchWait + (int) PATIENCE.toMillis());
-        // While a poll leaves records behind, client 3.9 waits for the empty partitions only (KAFKA-10518).
-        consumer.putIfAbsent("fetch.max.wait.ms", 100);
+        consumer.putIfAbsent(
+                "fetch.max.wait.ms",
+                Math.min(fetchWaitOf(clientVersion()), numberOf(consumer, "request.timeout.ms") / 2));
+        // Otherwise client 3.9 never finds nodes that all have new addresses.
+        consumer.putIfAbsent("metadata.recovery.strategy", "rebootstrap");
         consumer.put("auto.offset.reset", "none");
         consumer.put("allow.auto.create.topics", false);
         override(consumer, "enable.auto.commit", "false", "a crash could lose messages");
@@ -112,6 +121,25 @@ final class ClientSettings {
         consumer.putIfAbsent("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
         if (consumer.putIfAbsent("heartbeat.interval.ms", 1_000) == null)
             consumer.putIfAbsent("session.timeout.ms", 10_000);
+    }
+
+    /**
+     * Returns a little more than Kafka's 500 ms, to make up for the frequent heartbeats. Clients before 4.1 need a short
+     * wait: while a poll leaves records behind, they fetch the empty partitions alone, and a backlog waits (KAFKA-10518).
+     */
+    private static int fetchWaitOf(String clientVersion) {
+        return clientVersion.matches("(4\\.[1-9]|[5-9]\\.)[\\d.]*") ? 600 : 100; // a vendor's numbers have a suffix
+    }
+
+    /** Returns an empty text if it is unknown. The client has no public API for this. */
+    private static String clientVersion() {
+        var properties = new Properties();
+        try (var file = KafkaConsumer.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            if (file != null) properties.load(file);
+        } catch (IOException e) {
+            log.debug("cannot read the version of Kafka's client", e);
+        }
+        return properties.getProperty("version", "").strip();
     }
 
     private static void override(Map<String, Object> properties, String name, @Nullable String value, String why) {
@@ -137,6 +165,15 @@ final class ClientSettings {
         return String.valueOf(admin.get("bootstrap.servers"));
     }
 
+    /** Returns the bootstrap servers, without malformed ones. */
+    List<InetSocketAddress> addresses() {
+        return ADDRESS.matcher(servers())
+                .results()
+                .filter(found -> Integer.parseInt(found.group(2)) <= 0xFFFF)
+                .map(found -> InetSocketAddress.createUnresolved(found.group(1), Integer.parseInt(found.group(2))))
+                .toList();
+    }
+
     Admin newAdmin() {
         return Admin.create(named(admin, "admin"));
     }
@@ -158,10 +195,14 @@ final class ClientSettings {
 
     /** Returns a consumer without a group. */
     KafkaConsumer<byte[], byte[]> newReader(String role, Map<String, Object> more) {
+        return newReader(role, more, new ByteArrayDeserializer());
+    }
+
+    KafkaConsumer<byte[], byte[]> newReader(String role, Map<String, Object> more, Deserializer<byte[]> keys) {
         var all = named(consumer, role);
         all.keySet().removeIf(name -> name.startsWith("group."));
         all.putAll(more);
-        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return new KafkaConsumer<>(all, keys, new ByteArrayDeserializer());
     }
 
     /** The id must be unique in the JVM, because it names the client's MBeans. */

@@ -11,14 +11,19 @@ import org.slf4j.LoggerFactory;
 /** The status and the conditions of one client. Thread-safe. */
 final class ClientState {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+    private static final String PRODUCER = "producer";
 
     private final Map<String, BrokerCondition> conditions = new ConcurrentSkipListMap<>();
     private volatile BrokerStatus status = new BrokerStatus.Stopped();
 
     BrokerStatus status() {
-        return status;
+        var refusal = conditions.get(PRODUCER);
+        return refusal != null && isConnected()
+                ? new BrokerStatus.Disconnected("the producer cannot log in: " + refusal.reason())
+                : status;
     }
 
+    /** Returns true even if the producer is refused, because the consumers go on. */
     boolean isConnected() {
         return status instanceof BrokerStatus.Connected;
     }
@@ -40,6 +45,18 @@ final class ClientState {
 
     synchronized void stopped() {
         status = new BrokerStatus.Stopped();
+    }
+
+    void producerRefused(String reason) {
+        report(new BrokerCondition(PRODUCER, reason, "Check the credentials and the properties of the producer."));
+    }
+
+    boolean isProducerRefused() {
+        return conditions.containsKey(PRODUCER);
+    }
+
+    void producerAdmitted() {
+        resolve(PRODUCER);
     }
 
     void report(BrokerCondition condition) {

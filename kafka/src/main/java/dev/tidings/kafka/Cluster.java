@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
@@ -18,10 +17,11 @@ final class Cluster implements AutoCloseable {
     private final ClientSettings settings;
     private final Layout layout;
     private final OnDemand<Admin> admin;
-    private final OnDemand<KafkaProducer<byte[], byte[]>> producer;
+    private final RecordWriter producer;
     private final Topics topics;
     private final RegistryLog registryLog;
     private final Registry registry;
+    private final Outage outage = new Outage(this);
     private final ClientState state = new ClientState();
     private final Growth growth = new Growth(this);
     private final KeyTypes keyTypes = new KeyTypes(this);
@@ -31,7 +31,7 @@ final class Cluster implements AutoCloseable {
         this.settings = settings;
         this.layout = layout;
         this.admin = new OnDemand<>(settings::newAdmin, client -> client.close(Duration.ZERO));
-        this.producer = new OnDemand<>(settings::newProducer, client -> client.close(Duration.ofSeconds(2)));
+        this.producer = new RecordWriter(settings, state);
         this.topics = new Topics(admin, layout.createsTopics());
         this.registryLog = new RegistryLog(new RegistryTopic(layout.registry().name(), settings, producer));
         this.registry = new Registry(registryLog);
@@ -54,7 +54,7 @@ final class Cluster implements AutoCloseable {
         admin.discard();
     }
 
-    OnDemand<KafkaProducer<byte[], byte[]>> producer() {
+    RecordWriter producer() {
         return producer;
     }
 
@@ -80,6 +80,10 @@ final class Cluster implements AutoCloseable {
 
     Compaction compaction() {
         return compaction;
+    }
+
+    Outage outage() {
+        return outage;
     }
 
     ClientState state() {

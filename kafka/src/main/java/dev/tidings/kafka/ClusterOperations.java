@@ -165,6 +165,7 @@ final class ClusterOperations implements KafkaOperations {
             opening.run();
             return work.get();
         } catch (KafkaException e) { // not as the cause: it may quote a password
+            if (Calls.isOutage(e) || Calls.disablesAdmin(e)) cluster.discardAdmin();
             throw new Failure(
                     e instanceof AuthorizationException ? Failure.Kind.RIGHTS : Failure.Kind.CONNECTION,
                     Calls.reasonOf(e));

@@ -25,6 +25,8 @@ final class Commits {
     /** A gap in the offsets must not make millions of records suspect after a crash. */
     private static final long MOST_PROGRESS = 20_000;
 
+    private static final long RESERVE = 10_000;
+
     private final String queue;
     private final KafkaConsumer<?, ?> consumer;
     private final Dispatcher dispatcher;
@@ -51,7 +53,16 @@ final class Commits {
     /** Commits the changes if a round is over, or if deliveries wait for a mark. */
     void advance(Collection<Partition> partitions) {
         if (!round.isOver() && (hasFailed || !dispatcher.any(Partition::isAtMark))) return;
-        var changes = dispatcher.read(() -> changesOf(partitions));
+        commit(partitions, Math.max(1, dispatcher.prefetch()));
+    }
+
+    /** Sets the marks far ahead, for a time without commits. */
+    void reserve(Collection<Partition> partitions) {
+        commit(partitions, RESERVE / 2);
+    }
+
+    private void commit(Collection<Partition> partitions, long prefetch) {
+        var changes = dispatcher.read(() -> changesOf(partitions, prefetch));
         var checkpoints = new HashMap<Partition, Checkpoint>();
         changes.forEach((partition, change) -> checkpoints.put(partition, change.checkpoint()));
         hasFailed = !isCommitted(checkpoints);
@@ -64,8 +75,7 @@ final class Commits {
     }
 
     /** A mark leads by two prefetches, or by twice the progress of the last round. It never moves back. */
-    private Map<Partition, Committed> changesOf(Collection<Partition> partitions) {
-        long prefetch = Math.max(1, dispatcher.prefetch());
+    private Map<Partition, Committed> changesOf(Collection<Partition> partitions, long prefetch) {
         var changes = new HashMap<Partition, Committed>();
         for (var partition : partitions) {
             var last = committed.get(partition);

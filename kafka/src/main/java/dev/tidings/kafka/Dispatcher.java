@@ -107,7 +107,8 @@ final class Dispatcher {
     boolean isFull() {
         return read(() -> {
             long bytes = 0;
-            for (var partition : partitions) if (!partition.isFenced()) bytes += partition.waitingBytes();
+            for (var partition : partitions)
+                if (!partition.isFenced() && !partition.isLeaving()) bytes += partition.waitingBytes();
             return bytes > FULL;
         });
     }
@@ -121,16 +122,22 @@ final class Dispatcher {
         return !isFull() || any(Partition::isAtMark);
     }
 
-    /** Closes the deliveries of these partitions after a while, so that no further handler begins. Acks still count. */
-    void close(Collection<Partition> leaving, Duration forAcks) {
+    /** Stops delivering from these partitions, and waits for their acks. Returns whether a longer wait makes sense. */
+    boolean drain(Collection<Partition> leaving, Duration atMost) {
         change(() -> leaving.forEach(Partition::leave));
-        await(() -> leaving.stream().noneMatch(Partition::isBusy), forAcks);
+        BooleanSupplier isDrained = () -> leaving.stream().noneMatch(Partition::isBusy);
+        await(isDrained, atMost);
+        return !task.isStopping() && !Thread.currentThread().isInterrupted() && !read(isDrained::getAsBoolean);
+    }
+
+    /** Closes the deliveries of these partitions, so that no further handler begins. Acks still count. */
+    void close(Collection<Partition> leaving) {
         change(() -> leaving.forEach(Partition::close));
     }
 
-    /** Stops delivering, waits for the acks of these partitions, and closes their other deliveries. */
-    void remove(Collection<Partition> leaving, Duration forAcks) {
-        close(leaving, forAcks);
+    /** Closes the deliveries of these partitions, and ignores their further acks. */
+    void remove(Collection<Partition> leaving) {
+        close(leaving);
         change(() -> {
             partitions.removeAll(leaving);
             for (var outlet : outlets) outlet.held.removeIf(delivery -> !delivery.open());

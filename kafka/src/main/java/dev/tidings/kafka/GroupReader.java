@@ -27,6 +27,10 @@ final class GroupReader extends QueueReader {
 
     @Override
     Duration fetch() {
+        if (cluster.outage().isTotal()) { // a member has a thread of its own that would go on connecting
+            leave();
+            return SOON;
+        }
         long now = System.nanoTime();
         if (dispatcher.prefetch() > 0) consumedAt = now;
         else if (!dispatcher.any(Partition::isBusy) || now - consumedAt > LONGEST_STAY.toNanos()) {

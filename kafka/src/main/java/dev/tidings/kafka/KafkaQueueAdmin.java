@@ -173,6 +173,7 @@ final class KafkaQueueAdmin implements QueueAdmin {
             throw new UnavailableException("The client of Kafka is stopped.");
         if (!supervisor.keeper().isComplete())
             throw new UnavailableException("The client of Kafka has not read its bindings yet.");
+        if (cluster.outage().isTotal()) throw new UnavailableException("No server of Kafka answers.");
         cluster.registryLog().refresh();
     }
 

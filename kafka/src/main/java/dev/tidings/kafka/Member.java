@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -27,6 +29,10 @@ final class Member implements ConsumerRebalanceListener {
     private static final Duration FOR_ACKS = Duration.ofSeconds(5);
     private static final Duration FOR_RUNNING_HANDLERS = Duration.ofMinutes(1);
     private static final Duration SHORT_POLL = Duration.ofMillis(10);
+    private static final Duration SHORT_HAND_OVER = Duration.ofMillis(500);
+
+    /** A fenced partition pauses only above this, because after a pause it must wait for the end of the running fetch. */
+    private static final long FENCED_BYTES = 256 << 10;
 
     private final String queue;
     private final String ownTopic;
@@ -73,15 +79,19 @@ final class Member implements ConsumerRebalanceListener {
 
     /** Fetches and commits once. After an exception, the caller must {@link #leave}. */
     void poll() {
-        var fenced = dispatcher.read(
-                () -> owned.values().stream().filter(Partition::isFenced).toList());
         try {
-            accept(consumer.poll(throttle(fenced)));
+            poll(consumer);
         } catch (OffsetOutOfRangeException e) {
             guard.check();
             unlessOutage(() -> skipLost(e));
         }
-        if (positions.isOver()) unlessOutage(this::notePositions);
+    }
+
+    private void poll(KafkaConsumer<byte[], byte[]> source) {
+        var fenced = dispatcher.read(
+                () -> owned.values().stream().filter(Partition::isFenced).toList());
+        accept(source, source.poll(throttle(source)));
+        if (positions.isOver()) unlessOutage(() -> notePositions(source));
         commits.advance(owned.values());
         if (cluster.state().isConnected()) unlessOutage(() -> barrier.advance(fenced));
         if (cluster.state().isConnected()) unlessOutage(movedKeys::advance);
@@ -91,23 +101,26 @@ final class Member implements ConsumerRebalanceListener {
      * Returns the time for the next poll. It pauses all partitions together: a fetch for the empty ones alone would wait
      * at the server, and hold up the next fetch of the others.
      */
-    private Duration throttle(List<Partition> fenced) {
+    private Duration throttle(KafkaConsumer<?, ?> source) {
         dispatcher.awaitNeed(Commits.EVERY);
         boolean isFull = dispatcher.isFull();
-        var paused = Set.copyOf(
-                isFull ? owned.keySet() : fenced.stream().map(Partition::id).toList());
-        if (!paused.equals(consumer.paused())) {
-            var assigned = consumer.assignment();
-            consumer.pause(assigned.stream().filter(paused::contains).toList());
-            consumer.resume(
+        var assigned = source.assignment();
+        var paused = dispatcher.read(() -> owned.values().stream()
+                .filter(each -> isFull || (each.isFenced() && each.waitingBytes() > FENCED_BYTES))
+                .map(Partition::id)
+                .filter(assigned::contains)
+                .collect(Collectors.toSet()));
+        if (!paused.equals(source.paused())) {
+            source.pause(paused);
+            source.resume(
                     assigned.stream().filter(each -> !paused.contains(each)).toList());
         }
         if (commits.hasFailed()) return Commits.EVERY;
         if (isFull || dispatcher.any(Partition::isAtMark)) return Duration.ZERO;
-        return dispatcher.any(each -> each.fetchedTo() > each.mark()) ? SHORT_POLL : Commits.EVERY;
+        return dispatcher.any(each -> !each.isLeaving() && each.fetchedTo() > each.mark()) ? SHORT_POLL : Commits.EVERY;
     }
 
-    private void accept(ConsumerRecords<byte[], byte[]> records) {
+    private void accept(KafkaConsumer<?, ?> source, ConsumerRecords<byte[], byte[]> records) {
         if (!records.isEmpty()) guard.check();
         var filter = new BindingFilter(queue, cluster);
         for (var id : records.partitions()) {
@@ -125,7 +138,7 @@ final class Member implements ConsumerRebalanceListener {
                     wanted.add(Fetched.of(record, key, partition.topic(), queue, ownTopic));
                 if (verdict != BindingFilter.Verdict.UNKNOWN) continue;
                 to = record.offset();
-                consumer.seek(id, to);
+                source.seek(id, to);
                 break;
             }
             fetched(partition, wanted, to);
@@ -137,14 +150,14 @@ final class Member implements ConsumerRebalanceListener {
     }
 
     /** Passes offsets that bring no record, such as those of transactions' markers. */
-    private void notePositions() {
-        var assigned = consumer.assignment();
+    private void notePositions(KafkaConsumer<?, ?> source) {
+        var assigned = source.assignment();
         owned.forEach((id, partition) -> {
             if (!assigned.contains(id)) return;
-            long position = consumer.position(id, Commits.EVERY);
+            long position = source.position(id, Commits.EVERY);
             fetched(partition, List.of(), position);
             if (dispatcher.read(partition::suspectsUnfetched))
-                consumer.currentLag(id).ifPresent(lag -> dispatcher.change(() -> partition.endsAt(position + lag)));
+                source.currentLag(id).ifPresent(lag -> dispatcher.change(() -> partition.endsAt(position + lag)));
         });
     }
 
@@ -172,7 +185,7 @@ final class Member implements ConsumerRebalanceListener {
                     queue,
                     id,
                     again);
-            var former = remove(List.of(id), Duration.ZERO).getFirst();
+            var former = remove(List.of(id)).getFirst();
             own(
                     id,
                     Checkpoint.at(Math.min(
@@ -191,6 +204,8 @@ final class Member implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> assigned) {
         isWorking = true;
+        // A second round may follow. It waits for the slow handlers of other members, and allows no commit.
+        if (isOrdered) commits.reserve(owned.values());
         if (assigned.isEmpty()) return;
         guard.check();
         var committed = consumer.committed(Set.copyOf(assigned), ClientSettings.PATIENCE);
@@ -216,7 +231,7 @@ final class Member implements ConsumerRebalanceListener {
     }
 
     private void own(TopicPartition id, Checkpoint start) {
-        remove(List.of(id), Duration.ZERO);
+        remove(List.of(id));
         var partition = new Partition(topicOf(id), id.partition(), start);
         if (isOrdered && id.topic().equals(ownTopic) && topics.size() > 1) partition.fence(start.offset());
         consumer.seek(id, start.offset());
@@ -226,21 +241,53 @@ final class Member implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
-        dispatcher.close(
-                revoked.stream().map(owned::get).filter(Objects::nonNull).toList(), FOR_ACKS);
-        commits.handOver(remove(revoked, isOrdered ? FOR_RUNNING_HANDLERS : Duration.ZERO));
+        var leaving = revoked.stream().map(owned::get).filter(Objects::nonNull).toList();
+        awaitAcks(leaving, FOR_ACKS);
+        dispatcher.close(leaving);
+        if (isOrdered) awaitAcks(leaving, FOR_RUNNING_HANDLERS);
+        commits.handOver(remove(revoked));
+    }
+
+    private void awaitAcks(List<Partition> leaving, Duration atMost) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        if (!dispatcher.drain(leaving, SHORT_HAND_OVER)) return;
+        var staying = owned.values().stream().filter(each -> !each.isLeaving()).toList();
+        if (!staying.isEmpty())
+            serve(staying, () -> System.nanoTime() - deadline < 0 && dispatcher.drain(leaving, Duration.ZERO));
+        dispatcher.drain(leaving, Duration.ofNanos(deadline - System.nanoTime()));
+    }
+
+    /** Within a rebalance's callback, the member can commit but not poll. So a consumer without a group fetches for it. */
+    private void serve(List<Partition> staying, BooleanSupplier goesOn) {
+        try {
+            var standIn = cluster.settings().newReader(queue + "-stand-in", Map.of(), guard);
+            try {
+                standIn.assign(staying.stream().map(Partition::id).toList());
+                seek(standIn, staying);
+                while (goesOn.getAsBoolean()) poll(standIn);
+            } finally {
+                Calls.close(standIn, Duration.ZERO);
+            }
+        } catch (KafkaException e) { // if it lasts, the member meets it too
+            log.debug("cannot fetch during a rebalance, queue={}: {}", queue, Calls.reasonOf(e));
+        }
+        seek(consumer, staying);
+    }
+
+    private void seek(KafkaConsumer<?, ?> source, List<Partition> partitions) {
+        for (var partition : partitions) source.seek(partition.id(), dispatcher.read(partition::fetchedTo));
     }
 
     /** Others may own them already, so nothing is committed. */
     @Override
     public void onPartitionsLost(Collection<TopicPartition> lost) {
-        remove(lost, Duration.ZERO);
+        remove(lost);
     }
 
-    private List<Partition> remove(Collection<TopicPartition> ids, Duration forAcks) {
+    private List<Partition> remove(Collection<TopicPartition> ids) {
         var partitions =
                 ids.stream().map(owned::remove).filter(Objects::nonNull).toList();
-        dispatcher.remove(partitions, forAcks);
+        dispatcher.remove(partitions);
         commits.forget(partitions);
         return partitions;
     }

@@ -10,6 +10,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -129,7 +130,10 @@ final class MovedKeys {
         var awaited = known != null
                 ? known
                 : cluster.topics()
-                        .after(Instant.ofEpochMilli(progress.holds.getFirst().before() - 1), topic.partitions());
+                        .after(
+                                Instant.ofEpochMilli(progress.holds.getFirst().before() - 1),
+                                topic.partitions(),
+                                IsolationLevel.READ_UNCOMMITTED);
         progress.awaited = awaited;
         for (var end : awaited.entrySet()) {
             var id = end.getKey();

@@ -1,6 +1,7 @@
 package dev.tidings.kafka;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,14 @@ final class OnDemand<T> {
         var known = client;
         client = null;
         if (known != null) closer.accept(known);
+    }
+
+    void discardIf(Predicate<T> isUnusable) {
+        var known = client;
+        if (known == null || !isUnusable.test(known)) return;
+        synchronized (this) {
+            if (known.equals(client)) discard();
+        }
     }
 
     synchronized void close() {

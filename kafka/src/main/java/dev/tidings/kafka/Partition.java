@@ -130,7 +130,7 @@ final class Partition {
 
     /** Returns whether deliveries wait for the next commit. */
     boolean isAtMark() {
-        return !waiting.isEmpty() && next() >= mark;
+        return !isLeaving() && !waiting.isEmpty() && next() >= mark;
     }
 
     /** Returns whether the mark of a former owner lies beyond the fetched records. */
@@ -170,6 +170,10 @@ final class Partition {
 
     void leave() {
         if (state == State.OWNED) state = State.LEAVING;
+    }
+
+    boolean isLeaving() {
+        return state != State.OWNED;
     }
 
     /** Closes all deliveries in one step, so that none can overtake an earlier one. */

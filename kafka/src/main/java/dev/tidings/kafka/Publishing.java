@@ -99,22 +99,18 @@ final class Publishing {
         var caller = Thread.currentThread();
         var topic = record.topic();
         long began = System.nanoTime();
-        try {
-            var unused = cluster.producer().get().send(record, (written, failure) -> {
-                if (failure == null) verdict.complete(CONFIRMED);
-                else if (isRefusal(failure))
-                    verdict.complete(new PublishOutcome.Refused("topic " + topic + ": " + Calls.reasonOf(failure)));
-                else if (caller.equals(Thread.currentThread()))
-                    verdict.complete(notSent(failure)); // it never reached the buffer
-                else {
-                    log.debug("no confirm, topic={}: {}", topic, Calls.reasonOf(failure));
-                    verdict.complete(new PublishOutcome.Unknown(Duration.ofNanos(System.nanoTime() - began)));
-                }
-            });
-        } catch (KafkaException e) {
-            if (!Calls.isOutage(e)) cluster.producer().discard(); // it stays in its state of error
-            throw e;
-        }
+        cluster.producer().send(record, failure -> {
+            if (failure == null) verdict.complete(CONFIRMED);
+            else if (isRefusal(failure))
+                verdict.complete(new PublishOutcome.Refused("topic " + topic + ": " + Calls.reasonOf(failure)));
+            else if (caller.equals(Thread.currentThread()))
+                verdict.complete(notSent(failure)); // it never reached the buffer
+            else {
+                log.debug("no confirm, topic={}: {}", topic, Calls.reasonOf(failure));
+                verdict.complete(new PublishOutcome.Unknown(Duration.ofNanos(System.nanoTime() - began)));
+            }
+        });
+
         return verdict;
     }
 

@@ -16,9 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -32,7 +30,7 @@ final class RegistryTopic implements RegistryPlace {
             Map.of("fetch.max.wait.ms", 0, "auto.offset.reset", "earliest", "interceptor.classes", List.of());
 
     private final TopicPartition partition;
-    private final OnDemand<KafkaProducer<byte[], byte[]>> producer;
+    private final RecordWriter producer;
     private final OnDemand<KafkaConsumer<byte[], byte[]>> reader;
     private final NavigableMap<String, String> entries = new ConcurrentSkipListMap<>();
     private final ReentrantLock reading = new ReentrantLock(); // guards the reader and lastReadBegan
@@ -40,7 +38,7 @@ final class RegistryTopic implements RegistryPlace {
     private volatile Future<?> lastSent = CompletableFuture.completedFuture("");
     private volatile boolean isClosed;
 
-    RegistryTopic(String topic, ClientSettings settings, OnDemand<KafkaProducer<byte[], byte[]>> producer) {
+    RegistryTopic(String topic, ClientSettings settings, RecordWriter producer) {
         this.partition = new TopicPartition(topic, 0);
         this.producer = producer;
         this.reader = new OnDemand<>(
@@ -82,7 +80,7 @@ final class RegistryTopic implements RegistryPlace {
 
     @Override
     public void write(Map<String, String> changed, Set<String> removed) {
-        var sent = new ArrayList<Future<RecordMetadata>>();
+        var sent = new ArrayList<Future<Void>>();
         changed.forEach((key, value) -> sent.add(send(key, value)));
         for (var key : removed) sent.add(send(key, null));
         sent.forEach(Calls::answer);
@@ -100,10 +98,9 @@ final class RegistryTopic implements RegistryPlace {
         refresh();
     }
 
-    private Future<RecordMetadata> send(String key, @Nullable String value) {
-        return producer.get()
-                .send(new ProducerRecord<>(
-                        partition.topic(), 0, key.getBytes(UTF_8), value == null ? null : value.getBytes(UTF_8)));
+    private Future<Void> send(String key, @Nullable String value) {
+        return producer.send(new ProducerRecord<>(
+                partition.topic(), 0, key.getBytes(UTF_8), value == null ? null : value.getBytes(UTF_8)));
     }
 
     /** Writes all known entries again, into a topic that has replaced the former one. */

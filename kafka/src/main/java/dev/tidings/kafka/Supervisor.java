@@ -115,8 +115,10 @@ final class Supervisor {
     }
 
     private Duration pass() {
+        if (cluster.outage().lasts()) return BEAT;
         var asked = List.copyOf(pending); // before the topology is read
         try {
+            cluster.producer().repair();
             if (fullLook.isOver() || !asked.isEmpty() || !cluster.state().isConnected() || !keeper.isComplete())
                 exclusively(() -> answer(asked, repair(wanted)));
             else if (cluster.registryLog().isShared()) cluster.registryLog().refresh();
@@ -133,6 +135,7 @@ final class Supervisor {
             }
             cluster.state().disconnected(reason);
             if (Calls.isOutage(e)) return BEAT;
+            if (Calls.disablesAdmin(e)) cluster.discardAdmin();
             var condition = new BrokerCondition(CONNECTION, reason, remedyFor(e));
             cluster.state().report(condition);
             asked.forEach(declared -> refuse(declared, condition.toString()));

@@ -65,6 +65,7 @@ final class Survey {
                 cluster.compaction().warn(trouble);
                 troubles.add(trouble);
             });
+        troubles.addAll(OpenTransactions.find(cluster.topics(), reading.groups(), heads));
         var retention = new Retention(cluster.admin(), topics, heads);
         reading.groups().forEach((queue, group) -> retention.of(queue, group).ifPresent(troubles::add));
         topics.forEach((name, settings) -> {

@@ -55,6 +55,7 @@ final class TemporaryReader extends QueueReader {
             if (!dispatcher.any(Partition::isBusy)) stop();
             return SOON;
         }
+        if (cluster.outage().isTotal()) return SOON;
         var current = reading;
         if (current == null) return cluster.state().isConnected() ? begin() : SOON;
         if (looks.isOver() && !current.topics().equals(topics())) {
@@ -85,7 +86,7 @@ final class TemporaryReader extends QueueReader {
             return SOON;
         }
         var topics = topics();
-        var ends = cluster.topics().ends(Topic.partitionsOf(topics));
+        var ends = cluster.topics().stableEnds(Topic.partitionsOf(topics));
         var address = queue + ".tmp-"
                 + Long.toUnsignedString(ThreadLocalRandom.current().nextLong() >>> 14, 32);
         cluster.registry().renewTemporary(address, replies.name(), bindings);
@@ -156,7 +157,7 @@ final class TemporaryReader extends QueueReader {
         var former = reading;
         if (former == null) return;
         reading = null;
-        dispatcher.remove(partitions.values(), Duration.ZERO);
+        dispatcher.remove(partitions.values());
         partitions.clear();
         receiver.lost(former.address());
         try {

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -48,6 +49,7 @@ final class Topics {
     private final Map<String, Set<AclOperation>> rights = new ConcurrentHashMap<>();
     private final Map<String, String> lastIds = new ConcurrentHashMap<>();
     private final AtomicBoolean hasReplacement = new AtomicBoolean();
+    private final Map<Integer, Node> leaders = new ConcurrentHashMap<>();
 
     /** Tells the size of the cluster while a node restarts, because Kafka lists only the running ones. */
     private final AtomicInteger mostReplicas = new AtomicInteger();
@@ -141,6 +143,7 @@ final class Topics {
                 known.put(name, new Topic(name, id, found.partitions().size()));
                 if (!id.equals(Objects.requireNonNullElse(lastIds.put(name, id), id))) hasReplacement.set(true);
                 absent.remove(name);
+                found.partitions().forEach(partition -> noteLeader(partition.leader()));
                 for (var partition : found.partitions())
                     mostReplicas.accumulateAndGet(partition.replicas().size(), Math::max);
             } catch (UnknownTopicOrPartitionException | AuthorizationException | InvalidTopicException e) {
@@ -224,31 +227,55 @@ final class Topics {
         }
     }
 
+    private void noteLeader(@Nullable Node leader) {
+        if (leader != null && !leader.isEmpty()) leaders.put(leader.id(), leader);
+    }
+
+    /** Returns the nodes that have ever led a known partition. It asks no server. */
+    List<Node> leaders() {
+        return List.copyOf(leaders.values());
+    }
+
     Map<TopicPartition, Long> beginnings(Collection<TopicPartition> partitions) {
         return offsets(partitions, OffsetSpec.earliest());
     }
 
-    /** Returns the offsets up to which consumers can read: an open transaction ends them. */
+    /** Returns the offsets after the last confirmed records, even behind an open transaction. */
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
+        return offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /** Returns the offsets up to which consumers can read. A new queue begins there, because an open transaction may commit. */
+    Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions) {
         return offsets(partitions, OffsetSpec.latest());
     }
 
-    /** Returns the offset of the first record with a later time, or else the end. */
+    /** Returns the offset of the first record with a later time, or else the stable end. */
     Map<TopicPartition, Long> after(Instant time, Collection<TopicPartition> partitions) {
-        var firsts = new HashMap<>(ends(partitions));
-        offsets(partitions, OffsetSpec.forTimestamp(time.toEpochMilli() + 1)).forEach((partition, offset) -> {
-            if (offset >= 0) firsts.merge(partition, offset, Math::min);
-        });
+        return after(time, partitions, IsolationLevel.READ_COMMITTED);
+    }
+
+    Map<TopicPartition, Long> after(Instant time, Collection<TopicPartition> partitions, IsolationLevel isolation) {
+        var firsts = new HashMap<>(offsets(partitions, OffsetSpec.latest(), isolation));
+        offsets(partitions, OffsetSpec.forTimestamp(time.toEpochMilli() + 1), isolation)
+                .forEach((partition, offset) -> {
+                    if (offset >= 0) firsts.merge(partition, offset, Math::min);
+                });
         return firsts;
     }
 
     private Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) {
+        return offsets(partitions, which, IsolationLevel.READ_COMMITTED);
+    }
+
+    private Map<TopicPartition, Long> offsets(
+            Collection<TopicPartition> partitions, OffsetSpec which, IsolationLevel isolation) {
         if (partitions.isEmpty()) return Map.of();
         var asked = new HashMap<TopicPartition, OffsetSpec>();
         for (var partition : partitions) asked.put(partition, which);
         var offsets = new HashMap<TopicPartition, Long>();
         Calls.answer(admin.get()
-                        .listOffsets(asked, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                        .listOffsets(asked, new ListOffsetsOptions(isolation))
                         .all())
                 .forEach((partition, found) -> offsets.put(partition, found.offset()));
         return offsets;

@@ -107,6 +107,7 @@ final class TidingsHealth {
                     PARTITIONS_CHANGED,
                     TOPIC_COMPACTED,
                     RETENTION_NEAR,
+                    TRANSACTION_OPEN,
                     RECORDS_LOST -> byName(found, same -> same.getFirst().reason());
             case QUEUE_LATE, OVER_AGE_BUDGET, TICK_OVERDUE, PROJECTION_STOPPED ->
                 byName(found, same -> seconds(requireNonNullElse(same.getFirst().age(), Duration.ZERO)));

@@ -88,6 +88,11 @@ public enum TroubleKind {
             faces("nearRetention", "RetentionNear", Page.QUEUE)),
     RECORDS_LOST(ERROR, BROKER, "Unread records are lost", faces("lostRecords", "RecordsLost", Page.QUEUE)),
 
+    TRANSACTION_OPEN(
+            WARNING,
+            BROKER,
+            "An open transaction holds records back",
+            faces("openTransactions", "MessagesLate", Page.QUEUE)),
     QUEUE_LATE(WARNING, INSTANCE, "Messages wait in a queue", faces("slowQueues", "MessagesLate", Page.QUEUE)),
     OVER_AGE_BUDGET(
             ERROR, INSTANCE, "Messages are over their age budget", faces("lateMessages", "OverAgeBudget", Page.QUEUE)),

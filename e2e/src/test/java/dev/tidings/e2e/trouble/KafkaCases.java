@@ -23,7 +23,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Troubles on Kafka. The cases share a node, so each has its own group, and harms only the topic of its own queue. */
 final class KafkaCases {
@@ -53,6 +56,8 @@ final class KafkaCases {
                 ward -> new KafkaCases(ward).compacted(),
                 TroubleKind.RETENTION_NEAR,
                 ward -> new KafkaCases(ward).nearlyFull(),
+                TroubleKind.TRANSACTION_OPEN,
+                ward -> new KafkaCases(ward).uncommitted(),
                 TroubleKind.RECORDS_LOST,
                 ward -> new KafkaCases(ward).deleted());
     }
@@ -100,6 +105,25 @@ final class KafkaCases {
                         .contains("messaging_system=\"kafka\"")
                         .doesNotContain("rabbit", "amq."));
         return ward.mail::work;
+    }
+
+    private Remedy uncommitted() throws Exception {
+        var other = ward.closeLater(new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        SharedKafka.servers(),
+                        "transactional.id",
+                        queue,
+                        "transaction.timeout.ms",
+                        600_000),
+                new ByteArraySerializer(),
+                new ByteArraySerializer()));
+        other.initTransactions();
+        other.beginTransaction();
+        other.send(new ProducerRecord<>(
+                        topic, 0, Instant.now().minusSeconds(120).toEpochMilli(), null, new byte[1]))
+                .get();
+        return other::abortTransaction;
     }
 
     /** The instance creates the topic again. */

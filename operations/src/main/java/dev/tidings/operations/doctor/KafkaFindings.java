@@ -31,6 +31,9 @@ record KafkaFindings(KafkaOperations.Queue queue, WatchedQueue watched) {
             case TOPIC_COMPACTED ->
                 "Set cleanup.policy=delete, unless the subscriber needs only the latest record of each key."
                         + " In that case, list the topic in its tidings.broker.kafka.compacted-topics.";
+            case TRANSACTION_OPEN ->
+                "Find the producer with kafka-transactions.sh describe-producers, and let it commit or abort."
+                        + " If the transaction outlasts its timeout, use find-hanging and abort of the same tool.";
             case RETENTION_NEAR ->
                 "Raise the topic's retention now, because Kafka also deletes unread records."
                         + " Then start, resume or speed up the subscriber.";

@@ -82,6 +82,7 @@ final class SchemaChecks {
                     TOPIC_COMPACTED,
                     RETENTION_NEAR,
                     RECORDS_LOST,
+                    TRANSACTION_OPEN,
                     DATABASE_SILENT -> List.of();
         };
     }
