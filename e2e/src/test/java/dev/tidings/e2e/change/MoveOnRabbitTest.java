@@ -69,10 +69,11 @@ class MoveOnRabbitTest extends MoveCases {
                     bank.on("b", Paid.class, Refunded.class).ordered().formerly(bank.queue("a")));
             await().until(() -> bank.count("service_declaration where held <> '{}'") == 0
                     || next.troubles().stream().anyMatch(each -> each.reason().contains("Cannot read")));
-            bank.publish(20);
+            assertThat(bank.count("service_declaration where held <> '{}'")).isOne();
         } finally {
             RabbitNode.shared().ctl("eval", "sys:resume" + process);
         }
+        bank.publish(20); // not earlier: the suspended queue was still bound, and confirmed nothing
 
         bank.awaitEachOnceInOrder(5);
     }

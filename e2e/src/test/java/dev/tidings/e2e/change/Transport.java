@@ -6,6 +6,7 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spi.Broker;
+import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -30,7 +31,10 @@ enum Transport {
     Broker connect(DataSource pool, String prefix) {
         return switch (this) {
             case POSTGRES -> PostgresBroker.of(pool);
-            case RABBITMQ -> RabbitBroker.builder(RabbitNode.shared().uri()).build();
+            case RABBITMQ ->
+                RabbitBroker.builder(RabbitNode.shared().uri())
+                        .confirmTimeout(Patience.OF_CONTRACTS)
+                        .build();
             case KAFKA -> KafkaBroker.builder(SharedKafka.servers(), prefix).build();
         };
     }
