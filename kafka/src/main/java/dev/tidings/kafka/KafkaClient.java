@@ -9,6 +9,7 @@ import dev.tidings.internal.change.QueueAdmin;
 import dev.tidings.internal.publish.DeclaredTypes;
 import dev.tidings.internal.sharing.QueueReaders;
 import dev.tidings.internal.sharing.ReaderTags;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
@@ -143,11 +144,17 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
     public List<Trouble> troubles() {
         if (!cluster.state().isConnected()) return List.of();
         try {
-            return new Survey(cluster, lags, declaredQueues, declaredTopics).troubles();
+            var troubles = new Survey(cluster, lags, declaredQueues, declaredTopics).troubles();
+            return troubles.stream().filter(this::concernsThisClient).toList();
         } catch (KafkaException e) {
             log.debug("cannot look for troubles: {}", Calls.reasonOf(e));
             return List.of();
         }
+    }
+
+    /** Only a subscriber can say that compaction is meant, so a client that never read the queue is not asked to. */
+    private synchronized boolean concernsThisClient(Trouble trouble) {
+        return !TroubleKind.TOPIC_COMPACTED.is(trouble) || groups.containsKey(trouble.name());
     }
 
     @Override

@@ -12,6 +12,7 @@ class CompactionTest {
     @Test
     void a_service_reports_a_compacted_topic_until_it_says_that_this_is_meant() {
         try (var it = new OperatedQueue()) {
+            it.consume().close();
             it.set("cleanup.policy", "compact");
 
             it.awaitTroubles(new Trouble(
@@ -30,6 +31,7 @@ class CompactionTest {
                     .build();
             it.broker.start();
             BrokerSteps.declared(it.broker, it.topology);
+            it.consume();
             it.awaitTroubles();
         }
     }
