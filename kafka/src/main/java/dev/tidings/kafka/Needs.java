@@ -33,6 +33,14 @@ record Needs(Topology topology, Layout layout, RegistryKeeper keeper) {
                 .toList();
     }
 
+    /** Returns whether only a type names the topic. The service may know the type without ever publishing there. */
+    boolean mayLeaveAlone(String topic) {
+        return keeper.service() != null
+                && topology.exchanges().contains(topic)
+                && topology.bindings().stream()
+                        .noneMatch(each -> each.exchange().equals(topic));
+    }
+
     private boolean getsSignals(String queue) {
         return queue.startsWith("saga.") && topology.orderedQueues().contains(queue);
     }

@@ -11,8 +11,10 @@ import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,7 +47,8 @@ final class Supervisor {
     private final ReentrantLock changing = new ReentrantLock(true);
     private volatile Topology wanted = Topology.empty();
 
-    private final Interval fullLook = new Interval(FULL_LOOK); // only for the task's thread
+    private final Interval fullLook = new Interval(FULL_LOOK);
+    private final Set<String> excused = new HashSet<>(); // only for the task's thread
 
     private record Declaration(Topology topology, CompletableFuture<Void> done) {}
 
@@ -162,6 +165,7 @@ final class Supervisor {
         var missing = cluster.topics().provide(shapes);
         needs.optionalTopics().stream().filter(cluster.topics()::isMissing).forEach(missing::remove);
         if (!keeper.needsTopic()) missing.remove(shared);
+        excuseForbidden(missing.keySet(), needs);
         missing.values().forEach(cluster.state()::report);
         var present = new HashMap<String, Topic>();
         for (var shape : shapes) {
@@ -191,6 +195,19 @@ final class Supervisor {
         if (topology.equals(wanted))
             cluster.state().connected(cluster.settings().servers());
         return missing;
+    }
+
+    /** Removes the forbidden topics that no queue reads, unless others are missing too: a failed start lists them all. */
+    private void excuseForbidden(Set<String> missing, Needs needs) {
+        if (!missing.stream()
+                .allMatch(
+                        topic -> needs.mayLeaveAlone(topic) && cluster.topics().isHidden(topic))) return;
+        for (var topic : missing) {
+            cluster.state().resolve("topic " + topic);
+            if (excused.add(topic))
+                log.warn("no right on a declared topic, topic={}; to publish there, the user needs Write", topic);
+        }
+        missing.clear();
     }
 
     private Needs needsOf(Topology topology) {

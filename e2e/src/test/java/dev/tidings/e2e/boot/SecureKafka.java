@@ -24,17 +24,17 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** One node with TLS, passwords and Kafka's authorizer, for all tests of this JVM. It ends with the JVM. */
-final class SecureKafka {
+public final class SecureKafka {
     /** Needs escapes in a JAAS entry. */
     static final String PASSWORD = "s3cret \"of\\ all;";
 
     /** The only user who has rights from the start. */
-    static final String ROOT = "root";
+    public static final String ROOT = "root";
 
     static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 
-    private static final List<String> USERS =
-            List.of(ROOT, "modest", "writer", "reader", "leaver", "plain", "viewer", "grower", "host", "clerk");
+    private static final List<String> USERS = List.of(
+            ROOT, "modest", "writer", "reader", "leaver", "mover", "plain", "viewer", "grower", "host", "clerk");
     private static @Nullable SecureKafka shared;
 
     private final int port = FreePort.take();
@@ -80,7 +80,7 @@ final class SecureKafka {
         admin = Admin.create(Map.of("bootstrap.servers", servers));
     }
 
-    static synchronized SecureKafka shared() throws Exception {
+    public static synchronized SecureKafka shared() throws Exception {
         if (shared == null) shared = new SecureKafka();
         return shared;
     }
@@ -99,7 +99,7 @@ final class SecureKafka {
     }
 
     /** Returns the Spring properties of an application that logs in as this user, and waits for that at its start. */
-    Map<String, Object> propertiesOf(String user) throws Exception {
+    public Map<String, Object> propertiesOf(String user) throws Exception {
         var properties = new HashMap<String, Object>();
         properties.put("tidings.broker.type", "kafka");
         properties.put("tidings.start-timeout", "2m");
@@ -117,7 +117,7 @@ final class SecureKafka {
         return properties;
     }
 
-    void create(String topic, int partitions, Map<String, String> settings) throws Exception {
+    public void create(String topic, int partitions, Map<String, String> settings) throws Exception {
         admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(settings)))
                 .all()
                 .get();
@@ -126,19 +126,28 @@ final class SecureKafka {
 
     /** Returns a broker for this user, whose name is its prefix. */
     KafkaBroker.Builder brokerOf(String user) throws Exception {
-        return KafkaBroker.builder("localhost:" + port, user)
-                .prefix(user)
-                .properties(Map.of(
-                        "security.protocol",
-                        "SASL_SSL",
-                        "sasl.mechanism",
-                        "PLAIN",
-                        "sasl.jaas.config",
-                        MODULE + " required username=" + user + " password=\"s3cret \\\"of\\\\ all;\";",
-                        "ssl.truststore.location",
-                        trustStore.toString(),
-                        "ssl.truststore.password",
-                        Authority.PASSWORD));
+        return KafkaBroker.builder("localhost:" + port, user).prefix(user).properties(loginOf(user));
+    }
+
+    /** Returns the settings of Kafka's own clients for this user. */
+    public Map<String, Object> settingsOf(String user) throws Exception {
+        var settings = new HashMap<String, Object>(loginOf(user));
+        settings.put("bootstrap.servers", "localhost:" + port);
+        return settings;
+    }
+
+    private Map<String, String> loginOf(String user) throws Exception {
+        return Map.of(
+                "security.protocol",
+                "SASL_SSL",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                MODULE + " required username=" + user + " password=\"s3cret \\\"of\\\\ all;\";",
+                "ssl.truststore.location",
+                trustStore.toString(),
+                "ssl.truststore.password",
+                Authority.PASSWORD);
     }
 
     void delete(String topic) throws Exception {
@@ -146,13 +155,13 @@ final class SecureKafka {
     }
 
     /** Deletes all topics, and so the offsets of all groups. */
-    void clear() throws Exception {
+    public void clear() throws Exception {
         admin.deleteTopics(admin.listTopics().names().get()).all().get();
         await().until(() -> admin.listTopics().names().get().isEmpty());
     }
 
     /** @param name a prefix if it ends with an asterisk */
-    void grant(String user, AclOperation operation, ResourceType type, String name) throws Exception {
+    public void grant(String user, AclOperation operation, ResourceType type, String name) throws Exception {
         var right = new AclBinding(
                 new ResourcePattern(
                         type, name.replace("*", ""), name.endsWith("*") ? PatternType.PREFIXED : PatternType.LITERAL),

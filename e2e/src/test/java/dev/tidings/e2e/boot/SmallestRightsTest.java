@@ -6,11 +6,14 @@ import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Command;
 import dev.tidings.CommandType;
+import dev.tidings.EventClass;
 import dev.tidings.EventType;
+import dev.tidings.PublishOptions;
 import dev.tidings.ReplyType;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
@@ -122,6 +125,23 @@ class SmallestRightsTest {
                 .containsKey(name));
         service.publisher().publish(new Ledger.Entry(10));
         ledger.awaitEffects(11);
+    }
+
+    @Test
+    void a_type_needs_no_right_on_the_topics_that_the_service_leaves_alone() throws Exception {
+        grantEvents("plain");
+        var seen = new AtomicBoolean();
+        var service = ledger.start(ledger.builder(brokerOf("plain"))
+                .event(EventClass.of(Loan.class, "loan.granted")
+                        .exchange("of-others")
+                        .otherExchanges(List.of(name, "of-strangers")))
+                .subscribe(Subscription.of(name).on(name, Loan.class, (message, tx) -> seen.set(true))));
+
+        service.publisher().publish(new Loan("7"), PublishOptions.none().exchange(name));
+
+        await().untilTrue(seen);
+        await().untilAsserted(() -> assertThat(service.troubles()).isEmpty());
+        assertThatThrownBy(() -> service.publisher().publish(new Loan("8"))).hasMessageContaining("of-others");
     }
 
     @Test

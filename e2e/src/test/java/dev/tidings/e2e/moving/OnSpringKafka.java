@@ -6,6 +6,7 @@ import com.acme.Order;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Map;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -32,21 +33,28 @@ final class OnSpringKafka {
     private OnSpringKafka() {}
 
     static ConfigurableApplicationContext start(Class<?> service, Books books) {
+        return start(service, books, SharedTopic.settings());
+    }
+
+    static ConfigurableApplicationContext start(Class<?> service, Books books, Map<String, Object> settings) {
         var context = new AnnotationConfigApplicationContext();
         context.registerBean(Books.class, () -> books);
+        context.registerBean(Connection.class, () -> new Connection(settings));
         context.register(Clients.class, service);
         context.refresh();
         return context;
     }
+
+    record Connection(Map<String, Object> settings) {}
 
     @EnableKafka
     @Configuration(proxyBeanMethods = false)
     static class Clients {
 
         @Bean
-        ProducerFactory<String, Object> producers() {
+        ProducerFactory<String, Object> producers(Connection connection) {
             return new DefaultKafkaProducerFactory<>(
-                    SharedTopic.settings(), new StringSerializer(), new JacksonJsonSerializer<>());
+                    connection.settings(), new StringSerializer(), new JacksonJsonSerializer<>());
         }
 
         @Bean
@@ -55,8 +63,8 @@ final class OnSpringKafka {
         }
 
         @Bean
-        ConcurrentKafkaListenerContainerFactory<String, Object> kafkaListenerContainerFactory() {
-            var settings = new HashMap<>(SharedTopic.settings());
+        ConcurrentKafkaListenerContainerFactory<String, Object> kafkaListenerContainerFactory(Connection connection) {
+            var settings = new HashMap<>(connection.settings());
             settings.put("auto.offset.reset", "earliest");
             var listeners = new ConcurrentKafkaListenerContainerFactory<String, Object>();
             listeners.setConsumerFactory(new DefaultKafkaConsumerFactory<>(

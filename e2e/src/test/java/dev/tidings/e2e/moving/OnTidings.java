@@ -57,7 +57,7 @@ final class OnTidings {
                         "--spring.kafka.bootstrap-servers=" + SharedKafka.servers());
     }
 
-    private static SpringApplicationBuilder application(
+    static SpringApplicationBuilder application(
             String service, EmbeddedDatabase database, Function<JdbcClient, Books> books) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
