@@ -62,7 +62,8 @@ final class Compaction {
         topics.add(cluster.layout().topicOf(queue));
         var entry = cluster.registryLog().get("compacted " + queue);
         if (entry != null) topics.removeAll(List.of(entry.split(" ", -1)));
-        topics.removeIf(name -> !settings.containsKey(name) || !settings.get(name).hasPolicy("compact"));
+        topics.removeIf(
+                name -> !settings.containsKey(name) || !settings.get(name).hasPolicy("compact"));
         if (topics.isEmpty()) return Optional.empty();
         var subject = topics.size() == 1
                 ? "its topic " + topics.first() + " is"

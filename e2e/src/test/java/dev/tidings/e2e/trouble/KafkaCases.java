@@ -2,6 +2,7 @@ package dev.tidings.e2e.trouble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.EventClass;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.Subscription;
@@ -36,14 +37,20 @@ final class KafkaCases {
     private final Admin admin;
     private final KafkaAccess operator;
 
+    /** Goes straight to the queue, so the service creates the queue's own topic. */
+    record Direct(String text) {}
+
     private KafkaCases(Ward ward) throws Exception {
         this.ward = ward;
         this.queue = ward.name() + ".mails";
         this.topic = ward.name() + ".queue." + queue;
         this.admin = ward.closeLater(Admin.create(Map.of("bootstrap.servers", SharedKafka.servers())));
         this.operator = KafkaAccess.of(new EnvironmentVariables(ward.brokerVariables()));
-        var subscription = Subscription.of(queue).on(Mail.UserCreated.class, (message, tx) -> ward.mail.send());
-        ward.start(builder -> builder.subscribe(subscription));
+        var subscription = Subscription.of(queue)
+                .on(Mail.UserCreated.class, (message, tx) -> ward.mail.send())
+                .on(Direct.class, (message, tx) -> {});
+        var direct = EventClass.of(Direct.class, "mail.direct").exchange("").routingKey(queue);
+        ward.start(builder -> builder.event(direct).subscribe(subscription));
     }
 
     static Map<TroubleKind, Case> all() {
