@@ -10,13 +10,11 @@ public final class MirrorMaker implements AutoCloseable {
 
     private static final String SETTINGS = """
         clusters=source,target
-        source.bootstrap.servers=%s
-        target.bootstrap.servers=%s
         source->target.enabled=true
-        source->target.topics=%s
         replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy
         sync.group.offsets.enabled=true
         offset.lag.max=0
+        source.consumer.isolation.level=read_committed
         sync.group.offsets.interval.seconds=1
         emit.checkpoints.interval.seconds=1
         offset.flush.interval.ms=1000
@@ -40,7 +38,11 @@ public final class MirrorMaker implements AutoCloseable {
     public MirrorMaker(Path directory, String source, String target, List<String> topics)
             throws IOException, InterruptedException {
         var file = Files.createDirectories(directory).resolve("mirror.properties");
-        Files.writeString(file, SETTINGS.formatted(source, target, String.join(",", topics)));
+        Files.writeString(
+                file,
+                SETTINGS
+                        + "source.bootstrap.servers=%s%ntarget.bootstrap.servers=%s%nsource->target.topics=%s%n"
+                                .formatted(source, target, String.join(",", topics)));
         this.process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",

@@ -2,9 +2,9 @@ package dev.tidings.kafka;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,28 +71,41 @@ final class Arrival {
                 .isPresent();
     }
 
-    /** Describes the partitions where the group may get a record again that it has handled in the original. */
-    List<String> doubts(Topic original) {
+    /**
+     * Moves the group behind the records that it has handled in the original. Returns a description of each partition
+     * where that place is unknown.
+     */
+    List<String> skipHandled(Topic original) {
         var beginnings = cluster.topics().beginnings(topic.partitions());
-        var ends = cluster.topics().ends(topic.partitions());
-        var doubts = new ArrayList<String>();
+        var ends = new HashMap<>(cluster.topics().stableEnds(topic.partitions()));
+        var doubts = new LinkedHashMap<TopicPartition, String>();
         for (var id : topic.partitions()) {
             var commit = commits.get(id);
             var copy = registry.copyOf(queue, original, id.partition());
             long offset = commit == null ? requireNonNull(beginnings.get(id)) : commit.offset();
             if (offset == requireNonNull(ends.get(id)) || isExact(original, commit, copy)) continue;
-            doubts.add(id + " would go on at " + offset
-                    + (copy == null
-                            ? ""
-                            : " (in the original, it had reached " + (copy.isLast() ? "" : "at least ") + copy.offset()
-                                    + ")"));
+            doubts.put(
+                    id,
+                    id + " would go on at " + offset
+                            + (copy == null
+                                    ? ""
+                                    : " (in the original, it had reached " + copy.offset() + " at " + copy.time()
+                                            + ")"));
         }
-        return doubts;
+        ends.keySet().retainAll(doubts.keySet());
+        var found = new HashMap<TopicPartition, OffsetAndMetadata>();
+        new Bookmarks(cluster, queue)
+                .find(original, ends)
+                .forEach((id, offset) -> found.put(id, new OffsetAndMetadata(offset)));
+        if (!found.isEmpty())
+            Calls.answer(cluster.admin().alterConsumerGroupOffsets(queue, found).all());
+        doubts.keySet().removeAll(found.keySet());
+        return List.copyOf(doubts.values());
     }
 
     /** A translated offset can be too low, and a synchronized one too old. So only an unchanged, last one is exact. */
     private static boolean isExact(Topic original, @Nullable OffsetAndMetadata commit, Registry.@Nullable Copy copy) {
-        if (commit != null && !Checkpoint.isOwn(commit)) return true; // a person has chosen it
+        if (commit != null && !Checkpoint.isOwn(commit)) return true; // a person or a bookmark has chosen it
         if (copy == null || !copy.isLast()) return false;
         if (commit == null) return copy.offset() == 0;
         return commit.offset() == copy.offset()

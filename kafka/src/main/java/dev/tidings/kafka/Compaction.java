@@ -54,6 +54,14 @@ final class Compaction {
                 .toList();
         var settings = TopicSettings.read(cluster.admin(), bound);
         for (var queue : ownQueues) troubleOf(queue, settings).ifPresent(this::warn);
+        var unknown = settings.values().stream()
+                .filter(each -> each.values().isEmpty())
+                .map(each -> each.topic().name())
+                .toList();
+        if (!unknown.isEmpty())
+            log.warn(
+                    "cannot tell whether compaction or retention drops unread records, topics={}; for these alerts, grant DescribeConfigs",
+                    unknown);
         checked = topology;
     }
 

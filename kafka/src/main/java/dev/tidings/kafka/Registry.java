@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * binding TOPIC QUEUE PATTERN
  * start QUEUE TOPIC                           TOPIC-ID, and the first offset of each partition
  * offset QUEUE TOPIC PARTITION                TOPIC-ID, a copy of the committed offset, its time, and "last" or "open"
+ * offset QUEUE TOPIC PARTITION bookmark       TOPIC-ID, an offset, and the time and the checksum of the record before it
  * mirrored QUEUE TOPIC                        TOPIC-ID; the commits for the original topic count there
  * unbound QUEUE TOPIC                         the group may have commits from a former start
  * lost QUEUE TOPIC PARTITION OFFSET           the number of lost records, 0 if unknown

@@ -128,28 +128,41 @@ final class RegistryKeeper {
 
     /** Brings the database up to date, without waiting for it. */
     void copyLater() {
-        if (own != null && isComplete && registry.isShared() && !copying.isLocked()) copyAfter(registry::refresh);
+        if (own != null && isComplete && registry.isShared() && !copying.isLocked()) inBackground(this::copy);
     }
 
     /** Stores the positions with which the members have left. */
     void copyLast() throws InterruptedException {
-        if (own != null && isComplete && !copyAfter(registry.topic()::settle).join(LAST_COPY_WITHIN))
+        if (own == null || !isComplete) return;
+        var byPosition = requireNonNull(service).byPosition();
+        var copier = inBackground(() -> {
+            if (registry.isShared()) registry.topic().settle();
+            copy();
+            for (var queue : byPosition) new Bookmarks(cluster, queue).set();
+            if (!byPosition.isEmpty()) copy();
+        });
+        if (!copier.join(byPosition.isEmpty() ? LAST_COPY_WITHIN : ClientSettings.PATIENCE))
             log.debug("the last positions are not stored in time");
     }
 
-    private Thread copyAfter(Runnable readTopic) {
-        var entries = requireNonNull(own);
+    private void copy() {
+        var entries = own;
+        var id = topicId;
+        if (entries == null) return;
+        entries.table().refresh();
+        if (id == null || !registry.isShared()) return;
+        registry.refresh();
+        var unshared = entries.unshared(); // by an instance with fewer rights
+        unshared.retainAll(queues());
+        entries.share(unshared, registry.topic(), id);
+        entries.copy(queues(), registry.topic(), id);
+    }
+
+    private Thread inBackground(Runnable step) {
         return Thread.ofPlatform().daemon().name("tidings-kafka-copy").start(() -> {
             copying.lock();
             try {
-                var id = topicId;
-                entries.table().refresh();
-                if (id == null || !registry.isShared()) return;
-                readTopic.run();
-                var unshared = entries.unshared(); // by an instance with fewer rights
-                unshared.retainAll(queues());
-                entries.share(unshared, registry.topic(), id);
-                entries.copy(queues(), registry.topic(), id);
+                step.run();
             } catch (KafkaException | IllegalStateException e) {
                 log.debug("cannot copy the bindings now: {}", Calls.reasonOf(e));
             } finally {

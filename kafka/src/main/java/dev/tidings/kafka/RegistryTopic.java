@@ -92,10 +92,9 @@ final class RegistryTopic implements RegistryPlace {
         lastSent = send(key, value);
     }
 
-    /** Also reads the entries of {@link #writeLater}. */
+    /** Waits for the entries of {@link #writeLater}. */
     void settle() {
         Calls.answer(lastSent);
-        refresh();
     }
 
     private Future<Void> send(String key, @Nullable String value) {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.jspecify.annotations.Nullable;
 
 /** Records where each queue begins in its topics. Its group reads a topic only after that. Thread-safe. */
@@ -72,6 +73,8 @@ final class Starts {
             for (var topic : topics)
                 if (topic.name().equals(cluster.layout().topicOf(queue))) arriveAtOwn(queue, topic);
                 else doubts.addAll(arrive(queue, topic, wantedSince.get(topic.name())));
+        } catch (UnknownMemberIdException e) { // another instance has set the offsets, and reads
+            return;
         } catch (GroupAuthorizationException e) {
             cluster.state()
                     .report(new BrokerCondition(about, Calls.reasonOf(e), "Grant Read on the group " + queue + "."));
@@ -100,7 +103,7 @@ final class Starts {
         if (original != null) {
             var service = keeper.service();
             var doubts = service != null && service.byPosition().contains(queue)
-                    ? arrival.doubts(original)
+                    ? arrival.skipHandled(original)
                     : List.<String>of();
             if (!doubts.isEmpty()) {
                 if (formerId == null) registry.start(queue, original, Map.of()); // so that the members leave

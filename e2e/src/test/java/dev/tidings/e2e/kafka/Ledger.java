@@ -17,6 +17,7 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,12 +115,17 @@ public final class Ledger implements AutoCloseable {
 
     /** Writes the entries from one number up to before the other. */
     public void write(String servers, int from, int to) throws Exception {
+        write(servers, from, to, Instant.now());
+    }
+
+    void write(String servers, int from, int to, Instant time) throws Exception {
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", servers, "max.in.flight.requests.per.connection", 1),
                 new StringSerializer(),
                 new StringSerializer())) {
             var sent = IntStream.range(from, to)
-                    .mapToObj(number -> producer.send(new ProducerRecord<>(name, "all", "{\"number\":" + number + "}")))
+                    .mapToObj(number -> producer.send(
+                            new ProducerRecord<>(name, 0, time.toEpochMilli(), "all", "{\"number\":" + number + "}")))
                     .toList();
             for (var each : sent) each.get();
         }

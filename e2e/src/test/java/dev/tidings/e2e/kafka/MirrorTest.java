@@ -16,12 +16,10 @@ import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +46,7 @@ class MirrorTest {
         EQUAL_BY_POSITION,
         EQUAL_BY_POSITION_WITH_BINDINGS,
         SHIFTED_WITH_BINDINGS,
+        SHIFTED_BY_POSITION,
         SHIFTED_BY_POSITION_WITH_BINDINGS;
 
         int shift() {
@@ -107,31 +106,13 @@ class MirrorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SHIFTED_BY_POSITION_WITH_BINDINGS")
+    @EnumSource
     void the_waiting_entries_take_effect_once(Case setup) {
         var ledger = requireNonNull(ledgers.get(setup));
 
         try (var service = ledger.start(mirror)) {
             ledger.awaitEffects(100);
             assertThat(service.troubles()).extracting(Trouble::code).doesNotContain("records-lost");
-        }
-    }
-
-    @Test
-    void shifted_positions_stop_the_queue_until_a_person_sets_the_offset() throws Exception {
-        var ledger = requireNonNull(ledgers.get(Case.SHIFTED_BY_POSITION_WITH_BINDINGS));
-
-        try (var service = ledger.start(mirror)) {
-            await().untilAsserted(() -> assertThat(service.troubles())
-                    .asString()
-                    .contains("would go on at 40 (in the original, it had reached 60)")
-                    .doesNotContain("records-lost"));
-            assertThat(ledger.effects()).hasSize(60);
-            admin.alterConsumerGroupOffsets(ledger.name, Map.of(ledger.partition, new OffsetAndMetadata(40)))
-                    .all()
-                    .get();
-
-            ledger.awaitEffects(100);
         }
     }
 }

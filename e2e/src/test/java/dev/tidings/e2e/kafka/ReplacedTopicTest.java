@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Trouble;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,6 +23,7 @@ class ReplacedTopicTest {
     private final String servers = SharedKafka.servers();
     private final Admin admin = Admin.create(Map.of("bootstrap.servers", servers));
     private final Ledger ledger = new Ledger(Ledger.BY_POSITION);
+    private final Instant written = Instant.now();
 
     @AfterEach
     void close() {
@@ -59,8 +61,8 @@ class ReplacedTopicTest {
 
     @Test
     @Tag("sample")
-    void a_queue_goes_on_from_its_last_offset_in_a_copy_of_its_cluster() throws Exception {
-        copyCluster(6);
+    void a_queue_goes_on_after_its_last_record_in_a_copy_of_its_cluster() throws Exception {
+        copyCluster(4, written);
 
         var service = ledger.start(servers);
 
@@ -70,8 +72,8 @@ class ReplacedTopicTest {
 
     @Test
     @Tag("sample")
-    void a_queue_stops_before_it_repeats_records_in_a_copy_of_its_cluster() throws Exception {
-        copyCluster(4);
+    void a_queue_stops_until_a_person_decides_if_a_copy_has_changed_the_times() throws Exception {
+        copyCluster(4, written.plusMillis(1));
 
         var service = ledger.start(servers);
         await().untilAsserted(() -> assertThat(service.troubles()).asString().contains("would go on at 4"));
@@ -81,9 +83,9 @@ class ReplacedTopicTest {
     }
 
     /** Leaves what a mirror has after six of ten entries: a new topic, no bindings, and the commit's old metadata. */
-    private void copyCluster(long translatedOffset) throws Exception {
+    private void copyCluster(long translatedOffset, Instant timeInCopy) throws Exception {
         var service = ledger.start(servers);
-        ledger.write(servers, 0, 6);
+        ledger.write(servers, 0, 6, written);
         ledger.awaitEffects(6);
         service.close();
         var commits = admin.listConsumerGroupOffsets(ledger.name)
@@ -91,7 +93,7 @@ class ReplacedTopicTest {
                 .get();
         admin.deleteTopics(List.of(ledger.name + ".bindings")).all().get();
         replaceTopic();
-        ledger.write(servers, 0, 10);
+        ledger.write(servers, 0, 10, timeInCopy);
         commit(new OffsetAndMetadata(
                 translatedOffset, requireNonNull(commits.get(ledger.partition)).metadata()));
     }
