@@ -222,8 +222,10 @@ public final class TortureCommand implements Callable<Integer> {
                         + " --seeded-bugs, --previous and --json");
             if (previous == null && faults.contains("rolling-upgrade"))
                 throw new IllegalArgumentException("the fault rolling-upgrade needs --previous");
-            if (transport != Transport.RABBITMQ && (orders > 0 || previous != null))
-                throw new IllegalArgumentException("--orders and --previous need --transport rabbitmq");
+            if (transport != Transport.RABBITMQ && orders > 0)
+                throw new IllegalArgumentException("--orders needs --transport rabbitmq");
+            if (transport == Transport.POSTGRES && previous != null)
+                throw new IllegalArgumentException("--previous needs --transport rabbitmq or kafka");
             if (transport == Transport.POSTGRES && nodes() != 1)
                 throw new IllegalArgumentException("--nodes needs --transport rabbitmq or kafka");
             if (rounds < 0 || (rounds > 0 && (orders > 0 || seededBugs)))
@@ -247,7 +249,11 @@ public final class TortureCommand implements Callable<Integer> {
     }
 
     private WorldSettings settings(Path place) {
-        var classPath = previous == null ? "" : PreviousRelease.classPath(previous);
+        var classPath = previous == null
+                ? ""
+                : transport == Transport.KAFKA
+                        ? PreviousRelease.classPathWithKafka(previous)
+                        : PreviousRelease.classPath(previous);
         return new WorldSettings(place, nodes(), producers, consumers, longestPause, classPath, transport);
     }
 

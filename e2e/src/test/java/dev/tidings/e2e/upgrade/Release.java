@@ -41,7 +41,8 @@ record Release(String name, String commit, List<String> modules) {
     static final Release THIRD = new Release("preview-3", "afad1c8e", OF_A_SERVICE);
 
     /** The newest release. It runs on the same tables too. */
-    static final Release PREVIOUS = new Release("preview-4", "6f414867", OF_A_SERVICE);
+    static final Release PREVIOUS =
+            new Release("preview-4", "6f414867", List.of("core", "json", "rabbitmq", "postgres", "kafka"));
 
     /** Builds the release unless it is built. Without its commit, skips the test or, if releases are required, fails. */
     void build() throws IOException, InterruptedException {

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
@@ -85,7 +86,17 @@ public final class KafkaAdmin {
         });
     }
 
-    Set<String> topics() {
+    void createTopic(String name, int replicas) {
+        var topic = new NewTopic(name, 1, (short) replicas)
+                .configs(Map.of("min.insync.replicas", replicas > 1 ? "2" : "1"));
+        ask("the topic " + name, () -> {
+            if (!topics().contains(name))
+                admin.createTopics(List.of(topic)).all().get();
+            return name;
+        });
+    }
+
+    private Set<String> topics() {
         return ask("the topics", () -> admin.listTopics().names().get());
     }
 

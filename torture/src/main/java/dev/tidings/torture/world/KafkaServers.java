@@ -78,6 +78,8 @@ public final class KafkaServers implements QueueServer {
         for (var queue : queues) if (isGroup(queue)) admin.awaitMembers(queue, 0);
         admin.deleteTopics(); // and with them the offsets
         queues = population.targets().all();
+        // Tidings would create them only for its own messages, but the fault duplicate writes there too.
+        for (var queue : queues) admin.createTopic(topicOf(queue), nodes().size());
     }
 
     @Override
@@ -97,8 +99,7 @@ public final class KafkaServers implements QueueServer {
     @Override
     public boolean hasAllQueues(List<String> wanted) {
         for (var queue : wanted) if (isGroup(queue)) admin.awaitMembers(queue, consumers);
-        return admin.topics()
-                .containsAll(wanted.stream().map(KafkaServers::topicOf).toList());
+        return true;
     }
 
     @Override

@@ -39,6 +39,11 @@ public final class PreviousRelease {
         return classPath.toString();
     }
 
+    /** Like {@link #classPath}, with the adapter for Kafka, which came with preview 4. */
+    public static String classPathWithKafka(Path checkout) {
+        return jarIn(checkout.resolve("kafka").resolve("target")) + File.pathSeparator + classPath(checkout);
+    }
+
     private static Path jarIn(Path target) {
         var problem = "--previous needs a built checkout, but there is no jar in " + target;
         try (var files = Files.list(target)) {
