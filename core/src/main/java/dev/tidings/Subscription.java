@@ -42,8 +42,8 @@ public interface Subscription {
      * Adds a handler for the messages of a type from one exchange, which on Kafka is a topic. Each exchange can have its
      * own handler. From an exchange without one, the type counts as unknown.
      *
-     * <p>A handler that names no exchange also gets those that its type does not declare. So before a running queue gets
-     * a second exchange, deploy a version whose handler names the first.
+     * <p>The store tells versions without this handler to leave its messages alone. Without a store, their handler must
+     * name its exchange too.
      *
      * <p>The exchanges share the queue's order and inbox. Of two CloudEvents with the same source and id, only one takes
      * effect. The ids of {@linkplain #idFrom bare messages} count for each exchange.
@@ -245,9 +245,9 @@ public interface Subscription {
 
     /**
      * Sets the source of bare messages. Default: {@code urn:tidings:bare:<type>}, followed by {@code :<exchange>} on
-     * one of the type's {@linkplain EventType#otherExchanges() other exchanges}. Give the source that the publisher
+     * each {@linkplain EventType#otherExchanges() exchange} but the queue's first. Give the source that the publisher
      * will have with Tidings: a bare message and a CloudEvent with the same id are then one message. Ids must be unique
-     * among all types and exchanges with this source.
+     * among all types with this source.
      *
      * @param types records or sealed interfaces; none means all types without a source of their own
      */

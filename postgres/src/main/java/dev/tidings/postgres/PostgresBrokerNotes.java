@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 record PostgresBrokerNotes(Database database, Schema schema) implements BrokerNotes {
 
-    /** Only a service on Kafka needs rights on it. */
+    /** Only a service on Kafka, or with several exchanges for a type, needs rights on it. */
     static final String TABLE = "service_broker_note";
 
     private static final String READ = "select key, value from {schema}.service_broker_note";

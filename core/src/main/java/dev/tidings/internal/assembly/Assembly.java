@@ -15,6 +15,8 @@ import dev.tidings.Subscription;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.KeepAlive;
+import dev.tidings.internal.change.AddedExchanges;
+import dev.tidings.internal.change.BrokerNotes;
 import dev.tidings.internal.change.HostedService;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.Inheritance;
@@ -126,7 +128,8 @@ public final class Assembly {
         subscriptions.replaceAll(each -> Inheritance.resolve(each, types, format, broker));
         HostedService.introduce(broker, store, subscriptions);
         var inbox = store == null ? null : new LinkedInbox(store.inbox());
-        this.consumers = newConsumers(subscriptions, inbox, listeners);
+        var exchanges = new AddedExchanges(BrokerNotes.of(store), subscriptions);
+        this.consumers = newConsumers(subscriptions, inbox, exchanges, listeners);
         var projections = newEventEngine(types);
         this.events = projections == null ? null : projections.events();
         var housekeeping = new Housekeeping(
@@ -140,6 +143,7 @@ public final class Assembly {
                         relay,
                         consumers,
                         inbox,
+                        exchanges,
                         recurring,
                         watch,
                         listeners,
@@ -249,7 +253,8 @@ public final class Assembly {
                         environment));
     }
 
-    private Consumers newConsumers(List<Subscription> subscriptions, @Nullable Inbox inbox, Listeners listeners) {
+    private Consumers newConsumers(
+            List<Subscription> subscriptions, @Nullable Inbox inbox, AddedExchanges exchanges, Listeners listeners) {
         var parts = new Consumers.Parts(
                 broker,
                 format,
@@ -258,6 +263,7 @@ public final class Assembly {
                 store == null ? null : store.unhandled(),
                 store == null ? null : new Horizon(store, environment).guard(store.answers()),
                 store == null ? null : store.pauses(),
+                exchanges,
                 blueprint.settings().limits(),
                 listeners,
                 counts,

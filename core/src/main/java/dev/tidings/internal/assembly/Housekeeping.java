@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.change.ChangeRecords;
 import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.change.Declaration;
@@ -69,6 +70,7 @@ final class Housekeeping {
             @Nullable Relay relay,
             Consumers consumers,
             @Nullable LinkedInbox inbox,
+            AddedExchanges exchanges,
             RecurringEngine recurring,
             HandlerWatch watch,
             Listeners listeners,
@@ -148,6 +150,7 @@ final class Housekeeping {
                 blueprint.settings().limits());
         return new ChangeWatch(
                 new OwnRecord(records.changes(), name, declared),
+                parts.exchanges(),
                 new ChangeWatch.Parts(
                         parts.broker(), parts.consumers().inlets(), inbox, parking, housekeeper, environment));
     }

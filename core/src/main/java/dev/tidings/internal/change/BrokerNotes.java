@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts by key that a broker's adapter keeps in the service's database. Each call is a transaction of its own, and throws
- * {@link dev.tidings.UnavailableException} if a later one may succeed. Thread-safe.
+ * Texts by key that a broker's adapter and {@link AddedExchanges} keep in the service's database. Each call is a
+ * transaction of its own, and throws {@link dev.tidings.UnavailableException} if a later one may succeed. Thread-safe.
  */
 public interface BrokerNotes {
 

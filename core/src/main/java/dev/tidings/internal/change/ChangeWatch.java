@@ -45,6 +45,7 @@ public final class ChangeWatch implements Chore {
     private static final int MOST_WRITES = 100;
 
     private final OwnRecord own;
+    private final AddedExchanges exchanges;
     private final Parts parts;
     private final FormerQueues queues;
     private final ChangeTroubles troubles;
@@ -53,6 +54,7 @@ public final class ChangeWatch implements Chore {
     private Topology topology = Topology.empty();
     private volatile boolean isCompared;
     private volatile Set<String> formerQueues = Set.of();
+    private boolean hasStarted;
     private boolean isBlind;
     private boolean canSkipLook;
     private long trustedFrom;
@@ -66,14 +68,15 @@ public final class ChangeWatch implements Chore {
             Housekeeper housekeeper,
             Environment environment) {}
 
-    public ChangeWatch(OwnRecord own, Parts parts) {
+    public ChangeWatch(OwnRecord own, AddedExchanges exchanges, Parts parts) {
+        this.exchanges = exchanges;
         this.own = own;
         this.parts = parts;
         this.queues = new FormerQueues(parts.broker(), parts.environment());
         this.troubles = new ChangeTroubles(queues);
         this.move = new Move(own, parts, queues);
         this.unbound = routesWhere(
-                route -> !own.declared().queueOf(route).formerQueues().isEmpty());
+                route -> !own.declared().queueOf(route).formerQueues().isEmpty() || exchanges.needsNote(route));
         this.trustedFrom = parts.environment().nanoTime();
     }
 
@@ -96,6 +99,7 @@ public final class ChangeWatch implements Chore {
         } catch (StoreException e) {
             goOnWithout(e);
         }
+        hasStarted = true;
         try {
             connect.accept(withoutUnbound());
         } catch (RuntimeException e) {
@@ -163,6 +167,9 @@ public final class ChangeWatch implements Chore {
         if (!differences.unrecorded().isEmpty()) connect.run();
         differences.unrecorded().forEach(queues::requireUnused);
         if (!differences.leaving().isEmpty()) queues.admin();
+        // After a start without the database, instances of this release have no declaration either.
+        exchanges.note(
+                differences.past(), hasStarted ? List.of() : differences.past().ofEarlierReleases());
         var before = differences.past().transport();
         if (!before.isEmpty() && !before.equals(own.declared().transport()))
             log.warn(
@@ -209,6 +216,10 @@ public final class ChangeWatch implements Chore {
         isBlind = true;
         isCompared = true;
         own.holdNothing();
+        if (hasStarted && !unbound.isEmpty()) {
+            var unused = parts.broker().declare(topology);
+        }
+        unbound = Set.of();
     }
 
     @Override

@@ -27,6 +27,7 @@ public record ServicePast(
      *
      * @param origins the files that spelled the queue's name
      * @param renamedFrom empty, unless the route has probably replaced one of that queue without saying so
+     * @param isOfEarlierRelease whether only earlier releases have recorded it
      */
     public record Recorded(
             Route route,
@@ -34,6 +35,7 @@ public record ServicePast(
             Set<String> origins,
             String renamedFrom,
             boolean isOfSaga,
+            boolean isOfEarlierRelease,
             boolean isLeaving,
             boolean isCopied,
             boolean isUsed,
@@ -69,6 +71,10 @@ public record ServicePast(
 
     boolean hasStored(String queue, String type) {
         return queues.stored().getOrDefault(queue, Set.of()).contains(type);
+    }
+
+    List<Instance> ofEarlierReleases() {
+        return others.stream().filter(each -> each.transport().isEmpty()).toList();
     }
 
     boolean isDeclaredByOthers(String queue) {

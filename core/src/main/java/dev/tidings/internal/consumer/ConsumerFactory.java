@@ -59,7 +59,7 @@ final class ConsumerFactory {
         var environment = parts.environment();
         var broadcast = subscription.isBroadcast() ? new Broadcast(subscription, parts.broker(), environment) : null;
         var unhandled = broadcast == null ? parts.unhandled() : null;
-        var handled = subscription.handledTypes();
+        var handled = subscription.handledTypes(parts.exchanges());
         var gates = gatesOf(subscription);
 
         // intake

@@ -7,6 +7,7 @@ import dev.tidings.Pauses;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.consumer.intake.ExchangePast;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.inbox.InboxKeeper;
@@ -87,6 +88,7 @@ public final class Consumers {
             @Nullable Unhandled unhandled,
             @Nullable Answers answers,
             @Nullable Pauses pauses,
+            ExchangePast exchanges,
             Limits limits,
             Listeners listeners,
             MessageCounts counts,

@@ -16,6 +16,7 @@ import dev.tidings.RawData;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.BareRules;
+import dev.tidings.internal.consumer.intake.ExchangePast;
 import dev.tidings.internal.consumer.intake.HandledTypes;
 import dev.tidings.internal.consumer.intake.HandlerKey;
 import dev.tidings.internal.consumer.intake.RoutePattern;
@@ -473,6 +474,10 @@ public final class QueueSubscription implements Subscription {
 
     /** @throws ConfigurationException if the handlers do not fit the exchanges of their types */
     public HandledTypes handledTypes() {
-        return new HandledTypes(queue, reach.bindings().known(), handlerKeys());
+        return handledTypes(ExchangePast.NONE);
+    }
+
+    HandledTypes handledTypes(ExchangePast past) {
+        return new HandledTypes(queue, reach.bindings().known(), handlerKeys(), past);
     }
 }

@@ -117,6 +117,21 @@ public final class BareMessages {
                     subscription,
                     "a bare message has no subject, so it has no order. Say where the subject is, with subjectFrom(…)"
                             + " or the property subject-from.");
+        if (id != null && id.kind() != Kind.MESSAGE_ID) requireSourceForEachExchange();
+    }
+
+    /** The id of an entity recurs on each exchange. */
+    private void requireSourceForEachExchange() {
+        for (var each : handled.types().all())
+            if (handled.exchangesOf(each).size() > 1 && assumedSourceOf(each.name()) != null)
+                throw refusal(
+                        subscription,
+                        "with assumeSource, equal ids of " + each.name() + " from " + handled.exchangesOf(each)
+                                + " would count as duplicates. Give the newer exchange a queue of its own.");
+    }
+
+    private @Nullable URI assumedSourceOf(String name) {
+        return sources.getOrDefault(name, sources.get(BareRules.ANY_TYPE));
     }
 
     private static ConfigurationException refusal(Subscription subscription, String why) {
@@ -126,10 +141,10 @@ public final class BareMessages {
     /**
      * Returns the message with its attributes in headers. A CloudEvent is returned as it is.
      *
-     * @param claim null for a message from the broker
      * @throws InvalidMessageException if the body is unreadable, or the type or a required id is missing
      */
-    IncomingMessage asCloudEvent(IncomingMessage incoming, @Nullable Claimed claim) {
+    IncomingMessage asCloudEvent(InboundMessage inbound) {
+        var incoming = inbound.incoming();
         var theirs = incoming.properties();
         if (!isAlways && (isStructured(theirs.contentType()) || BinaryHeaders.areIn(theirs))) {
             reportOtherType(incoming);
@@ -141,8 +156,8 @@ public final class BareMessages {
         if (fields.containsKey(SPEC_VERSION)) return incoming;
 
         var name = typeOf(incoming, fields);
-        var messageId = idOf(incoming, fields, name, claim);
-        var headers = BinaryHeaders.of(messageId, sourceOf(name, incoming), name, subjectOf(incoming, fields, name));
+        var messageId = idOf(incoming, fields, name, inbound.claim());
+        var headers = BinaryHeaders.of(messageId, sourceOf(name, inbound), name, subjectOf(incoming, fields, name));
         theirs.headers().forEach((header, value) -> {
             if (!BinaryHeaders.isAttribute(header)) headers.put(header, value);
         });
@@ -222,10 +237,10 @@ public final class BareMessages {
     }
 
     /** The default names the type, so ids need to be unique only within a type and one of its exchanges. */
-    private String sourceOf(String name, IncomingMessage incoming) {
-        var assumed = sources.getOrDefault(name, sources.get(BareRules.ANY_TYPE));
+    private String sourceOf(String name, InboundMessage inbound) {
+        var assumed = assumedSourceOf(name);
         if (assumed != null) return assumed.toString();
-        var other = handled.otherExchangeOf(name, incoming);
+        var other = handled.otherExchangeOf(name, inbound);
         return "urn:tidings:bare:" + URLEncoder.encode(name, UTF_8)
                 + (other == null ? "" : ":" + URLEncoder.encode(other, UTF_8));
     }

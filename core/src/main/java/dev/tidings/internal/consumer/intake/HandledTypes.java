@@ -13,9 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The types of one queue, with the handler for each of their exchanges. Immutable. */
+/** The types of one queue, with the handler for each of their exchanges. Thread-safe. */
 public final class HandledTypes {
 
+    private final String queue;
+    private final ExchangePast past;
     private final MessageTypes types;
 
     /** By the name of a type, then by exchange. */
@@ -25,16 +27,18 @@ public final class HandledTypes {
     private final MessageTypes fromOtherExchanges;
 
     /** @throws ConfigurationException if a message would have two handlers, or a type lacks its handler's exchange */
-    public HandledTypes(String queue, MessageTypes known, Collection<HandlerKey> keys) {
+    public HandledTypes(String queue, MessageTypes known, Collection<HandlerKey> keys, ExchangePast past) {
+        this.queue = queue;
+        this.past = past;
         this.types = known.resolve(keys.stream().map(HandlerKey::type).toList());
-        for (var key : keys) for (var type : known.resolve(List.of(key.type())).all()) add(queue, type, key);
+        for (var key : keys) for (var type : known.resolve(List.of(key.type())).all()) add(type, key);
         for (var type : types.all())
             for (var each : type.exchanges()) byExchange.computeIfAbsent(each, this::takenFrom);
         byExchange.computeIfAbsent("", this::takenFrom);
         this.fromOtherExchanges = only(type -> defaultHandlerOf(type) != null);
     }
 
-    private void add(String queue, MessageType type, HandlerKey key) {
+    private void add(MessageType type, HandlerKey key) {
         var exchange = key.exchangeOf(type);
         if (!type.exchanges().contains(exchange))
             throw new ConfigurationException("Subscription " + queue + " takes " + type.name() + " from '" + exchange
@@ -93,12 +97,21 @@ public final class HandledTypes {
         return exchange.isEmpty() && all.size() == 1 ? all.values().iterator().next() : defaultHandlerOf(type);
     }
 
-    /** Returns the message's exchange if that sets it apart from those of its type's default exchange, or else null. */
-    @Nullable
-    String otherExchangeOf(String typeName, IncomingMessage message) {
+    /** Returns whether the message's exchange is undeclared here, and has its own handler in another version. */
+    boolean isForOtherVersion(String typeName, InboundMessage message) {
         var type = types.named(typeName);
-        var exchange = Route.of(message).exchange();
-        if (type == null || exchange.isEmpty() || exchange.equals(type.exchange())) return null;
+        var exchange = Route.of(message.incoming()).exchange();
+        if (exchange.isEmpty() || (type != null && type.exchanges().contains(exchange))) return false;
+        return message.isForOtherVersion(() -> past.isOfOtherVersion(queue, typeName, exchange));
+    }
+
+    /** Returns the message's exchange if that sets it apart from those of its type's first exchange, or else null. */
+    @Nullable
+    String otherExchangeOf(String typeName, InboundMessage message) {
+        var type = types.named(typeName);
+        var exchange = Route.of(message.incoming()).exchange();
+        if (isForOtherVersion(typeName, message)) return exchange;
+        if (type == null || exchange.isEmpty() || past.isFirst(queue, type, exchange)) return null;
         return type.exchanges().contains(exchange) || defaultHandlerOf(type) == null ? exchange : null;
     }
 

@@ -152,8 +152,12 @@ public final class IdempotentReceiver {
 
     /** Returns whether a copy of a stored message has taken effect. */
     private boolean isHandled(Claimed claim, Message<?> message, Memory memory) throws InterruptedException {
-        if (claim.message().key() != null) return claim.handled();
-        return isInInbox(message, memory); // it was unreadable when it was stored
+        var kept = claim.message().key();
+        if (kept == null) return isInInbox(message, memory); // it was unreadable when it was stored
+        // A bare message can get another source while it waits.
+        boolean hasOtherSource =
+                !kept.source().equals(InboxKey.of(queue, message).source());
+        return claim.handled() || (hasOtherSource && isInInbox(message, memory));
     }
 
     private boolean isInInbox(Message<?> message, Memory memory) throws InterruptedException {

@@ -11,6 +11,7 @@ import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.UnhandledMessage;
 import java.sql.Connection;
 import java.time.Instant;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public abstract sealed class InboundMessage {
     private final MessageReader reader;
     private @Nullable Content content;
     private boolean isHandedOut;
+    private boolean isForOtherVersion;
     private @Nullable Instant notBefore;
 
     /** Null unless the message is bare. It is made once, because its id may be random. */
@@ -106,6 +108,12 @@ public abstract sealed class InboundMessage {
         this.early = early;
     }
 
+    /** A yes lasts for this delivery, because the source of a bare message depends on it. */
+    final boolean isForOtherVersion(BooleanSupplier question) {
+        if (!isForOtherVersion) isForOtherVersion = question.getAsBoolean();
+        return isForOtherVersion;
+    }
+
     final boolean isBare() {
         return translated != null;
     }
@@ -117,7 +125,7 @@ public abstract sealed class InboundMessage {
     @SuppressWarnings("ReferenceEquality") // a CloudEvent comes back as it is
     final void translateWith(BareMessages bare) {
         if (translated != null) return;
-        var cloudEvent = bare.asCloudEvent(incoming(), claim());
+        var cloudEvent = bare.asCloudEvent(this);
         if (cloudEvent != incoming()) translated = cloudEvent;
     }
 

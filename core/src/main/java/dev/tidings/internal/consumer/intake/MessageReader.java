@@ -35,7 +35,13 @@ public final class MessageReader {
 
     /** Creates a reader of envelopes, for which each type is unknown. */
     public MessageReader(MessageFormat format, Limits limits) {
-        this(format, new HandledTypes("", NONE, List.of()), limits, null, null, new ForeignRecords(false));
+        this(
+                format,
+                new HandledTypes("", NONE, List.of(), ExchangePast.NONE),
+                limits,
+                null,
+                null,
+                new ForeignRecords(false));
     }
 
     /**
@@ -76,7 +82,7 @@ public final class MessageReader {
                 requireSize(inbound.incoming().body().length);
                 inbound.translateWith(bare);
             }
-            var content = records.completed(decode(inbound.withAttributes()), inbound);
+            var content = records.completed(decode(inbound), inbound);
             if (claim != null && content.message() != null) requireSame(claim, content.message(), inbound.isBare());
             return content;
         } catch (Throwable e) {
@@ -102,21 +108,31 @@ public final class MessageReader {
                     Reason.TOO_LARGE, "the body has " + size + " bytes; up to " + limits.maxBytes() + " are read");
     }
 
+    /** Only decoding tells the type. If its handler is in another version, the type counts as unknown after all. */
+    private Content decode(InboundMessage inbound) {
+        var incoming = inbound.withAttributes();
+        var types = handled.typesFor(incoming);
+        var content = decode(incoming, types);
+        var message = content.message();
+        if (message == null || types.named(message.type()) == null) return content;
+        return handled.isForOtherVersion(message.type(), inbound) ? decode(incoming, NONE) : content;
+    }
+
     /** A message with unreadable data keeps its attributes, and so its identity and its place in the order. */
-    private Content decode(IncomingMessage incoming) {
+    private Content decode(IncomingMessage incoming, MessageTypes types) {
         try {
             requireSize(incoming.body().length);
-            return withData(incoming);
+            return withData(incoming, types);
         } catch (RuntimeException | Error e) {
             var envelope = incoming.body().length > limits.maxBytes() ? null : envelopeOf(incoming);
             return new Content(envelope == null ? envelopeInHeaders(incoming) : envelope, e);
         }
     }
 
-    private Content withData(IncomingMessage incoming) {
+    private Content withData(IncomingMessage incoming, MessageTypes types) {
         try {
             var keys = new UsedKeys();
-            var message = keys.during(() -> format.decode(incoming, handled.typesFor(incoming)));
+            var message = keys.during(() -> format.decode(incoming, types));
             return new Content(message, null, !keys.isEmpty());
         } catch (UnknownTypeException e) {
             var undecoded = raw == null ? null : raw.read(incoming, e.envelope());
