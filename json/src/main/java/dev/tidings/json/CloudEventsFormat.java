@@ -4,6 +4,7 @@ import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.TidingsException;
 import dev.tidings.Upcaster;
+import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
@@ -272,7 +273,8 @@ final class CloudEventsFormat implements MessageFormat {
     }
 
     private Message<?> inBody(JsonParser parser, IncomingMessage incoming, MessageTypes types) {
-        var reader = new EnvelopeReader(parser, types, messages, upcasting);
+        var reader = new EnvelopeReader(
+                parser, types, messages, upcasting, incoming.properties().text(ForeignRecords.POSITION) != null);
         reader.read();
         var attributes = reader.attributes();
         var structured = isStructured(incoming.properties().contentType()) || attributes.has("specversion");

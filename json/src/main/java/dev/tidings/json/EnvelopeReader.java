@@ -25,11 +25,15 @@ final class EnvelopeReader {
     private final MessageTypes types;
     private final MessageBinding binding;
     private final Upcasting upcasting;
+    private final boolean mayBeWrapped;
     private final Attributes attributes = new Attributes();
     private @Nullable Object bound;
     private @Nullable TokenBuffer waiting;
 
-    EnvelopeReader(JsonParser parser, MessageTypes types, MessageBinding binding, Upcasting upcasting) {
+    /** @param mayBeWrapped whether the data may be in a {@link ConnectEnvelope} */
+    EnvelopeReader(
+            JsonParser parser, MessageTypes types, MessageBinding binding, Upcasting upcasting, boolean mayBeWrapped) {
+        this.mayBeWrapped = mayBeWrapped;
         this.parser = parser;
         this.types = types;
         this.binding = binding;
@@ -54,6 +58,7 @@ final class EnvelopeReader {
     /** @throws InvalidMessageException if the data is missing or does not fit the type */
     Object data(MessageType type, Form form) {
         if (bound != null) return bound;
+        if (waiting != null && mayBeWrapped) waiting = ConnectEnvelope.opened(waiting, type.javaClass());
         if (waiting != null) return binding.read(upcasting.upcast(waiting, type.name(), dataschema()), type, DATA);
         if (attributes.has("data_base64"))
             throw new InvalidMessageException(
@@ -85,7 +90,7 @@ final class EnvelopeReader {
         if (parser.currentToken() == JsonToken.VALUE_NULL) return;
         var name = attributes.value("type");
         var type = name == null ? null : types.named(name.text());
-        if (type != null && !upcasting.mayChange(type.name(), dataschema())) {
+        if (type != null && !mayBeWrapped && !upcasting.mayChange(type.name(), dataschema())) {
             bound = binding.read(parser, type, DATA);
         } else if (type == null && name != null) {
             // The caller refuses the unknown type afterwards, unless the rest of the body is malformed.

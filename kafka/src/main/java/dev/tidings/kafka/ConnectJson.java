@@ -15,32 +15,11 @@ final class ConnectJson {
     private static final String SCHEMA = "{\"schema\":";
     private static final byte[] ENVELOPE = SCHEMA.getBytes(UTF_8);
     private static final String PAYLOAD = ",\"payload\":";
-    private static final byte[] EVENT = "{\"id\":".getBytes(UTF_8);
-    private static final String DATA = "\"data\":";
 
     private ConnectJson() {}
 
-    static byte[] value(byte[] bytes) {
-        return Arrays.mismatch(bytes, EVENT) == EVENT.length ? withPlainData(bytes) : unwrapped(bytes);
-    }
-
-    /** Debezium's {@code CloudEventsConverter} begins with the id, and puts the envelope into the member {@code data}. */
-    private static byte[] withPlainData(byte[] bytes) {
-        if (!(HeaderValues.textOrBytes(bytes) instanceof String json) || !json.contains(DATA + SCHEMA)) return bytes;
-        boolean isEvent = false;
-        for (int member = 1; member < json.length(); member = endOfValue(json, member) + 1) {
-            isEvent |= json.startsWith("\"specversion\":", member);
-            if (!isEvent || !json.startsWith(DATA + SCHEMA, member)) continue;
-            int from = member + DATA.length();
-            int to = endOfValue(json, from);
-            var data = payloadOf(json.substring(from, to).getBytes(UTF_8));
-            return data == null ? bytes : (json.substring(0, from) + data + json.substring(to)).getBytes(UTF_8);
-        }
-        return bytes;
-    }
-
     /** A text loses its quotes only if it holds an object, because the result must be JSON. */
-    private static byte[] unwrapped(byte[] bytes) {
+    static byte[] value(byte[] bytes) {
         var payload = payloadOf(bytes);
         if (payload == null) return bytes;
         var text = unquoted(payload);

@@ -147,18 +147,6 @@ class RecordsTest {
     }
 
     @Test
-    void only_the_data_of_a_whole_cloud_event_loses_its_schema() {
-        var start = "{\"id\":\"1\",\"specversion\":\"1.0\",\"data\":";
-        var event = start + ENVELOPE + "{\"a\":1}},\"more\":2}";
-
-        assertThat(bodyOf(event)).isEqualTo(start + "{\"a\":1},\"more\":2}");
-        for (int end = 0; end < event.indexOf(",\"more"); end++)
-            assertThat(bodyOf(event.substring(0, end))).isEqualTo(event.substring(0, end));
-        assertThat(List.of(event.replace("specversion", "version"), "{\"id\":" + event + "}", start + "\"{}\"}"))
-                .allSatisfy(other -> assertThat(bodyOf(other)).isEqualTo(other));
-    }
-
-    @Test
     void each_key_but_an_empty_one_becomes_a_subject() {
         assertThat(subjectOf(null)).isNull();
         assertThat(subjectOf(new byte[0])).isNull();

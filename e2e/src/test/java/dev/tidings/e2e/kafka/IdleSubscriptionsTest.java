@@ -97,7 +97,7 @@ class IdleSubscriptionsTest {
         try {
             cluster.close();
             await().until(() -> times.size() > SUBSCRIPTIONS);
-            await().atMost(Duration.ofSeconds(100)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 var from = Instant.now().minus(WINDOW);
                 assertThat(times.stream().filter(from::isBefore).count()).isLessThan(3);
             });
@@ -127,7 +127,7 @@ class IdleSubscriptionsTest {
     private void reachAll() {
         handled.set(0);
         tidings.inTransaction(tx -> tx.publish(new Ended("noon")));
-        await().atMost(Duration.ofMinutes(2)).until(() -> handled.get() == SUBSCRIPTIONS);
+        await().until(() -> handled.get() == SUBSCRIPTIONS);
     }
 
     /** Commits nothing while it is idle, as with Spring Kafka. */

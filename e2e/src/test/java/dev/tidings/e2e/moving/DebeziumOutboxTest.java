@@ -103,6 +103,19 @@ class DebeziumOutboxTest {
         }
     }
 
+    public record Wrapped(Gift payload) {}
+
+    @Test
+    void a_class_that_declares_the_payload_gets_the_envelope() throws Exception {
+        topic.start(application -> application
+                .event(EventClass.of(Wrapped.class, "order.gift-added").exchange(topic.name()))
+                .subscribe(topic.subscription().on(Wrapped.class, topic.handler())));
+
+        topic.send(cloudEvent(routed(UUID.randomUUID().toString(), PAYLOAD, true), true));
+
+        assertThat(((Wrapped) topic.next().data()).payload().customerId()).isEqualTo(7);
+    }
+
     /** In a connector, the transformation {@code HeaderFrom} adds these headers. */
     private static ProducerRecord<byte[], byte[]> cloudEvent(SourceRecord routed, boolean hasSchema) throws Exception {
         routed.headers()
