@@ -54,6 +54,8 @@ final class Arrival {
         var former = new Topic(topic.name(), id, topic.size());
         // Kafka deletes the commits with their topic. But a running member can commit once more.
         if (registry.homeOf(topic.name(), id) == null) return committedFor.isPresent() ? former : null;
+        // Somebody has deleted the topic under this instance, perhaps together with the shared one.
+        if (cluster.topics().hasSeen(former) && registry.haveSameClusterId(former, topic)) return null;
         return registry.isElsewhere(topic, id) && (!commits.isEmpty() || hasRecordsOf(former)) ? former : null;
     }
 
@@ -93,19 +95,36 @@ final class Arrival {
                                             + ")"));
         }
         ends.keySet().retainAll(doubts.keySet());
+        doubts.keySet().removeIf(this::isForeign);
         var found = new HashMap<TopicPartition, OffsetAndMetadata>();
         new Bookmarks(cluster, queue)
                 .find(original, ends)
                 .forEach((id, offset) -> found.put(id, new OffsetAndMetadata(offset)));
+        found.entrySet()
+                .removeIf(each -> isForeign(each.getKey())
+                        && requireNonNull(commits.get(each.getKey())).offset()
+                                >= each.getValue().offset());
         if (!found.isEmpty())
             Calls.answer(cluster.admin().alterConsumerGroupOffsets(queue, found).all());
         doubts.keySet().removeAll(found.keySet());
         return List.copyOf(doubts.values());
     }
 
+    /** A person or a bookmark has chosen such an offset, or the mirror has kept that of a former program. */
+    private boolean isForeign(TopicPartition id) {
+        var commit = commits.get(id);
+        return commit != null && !Checkpoint.isOwn(commit);
+    }
+
+    /** Returns whether the group has read this very topic before. It may have left records that no mirror has. */
+    boolean isReturn() {
+        return commits.values().stream()
+                .map(Checkpoint.Origin::of)
+                .anyMatch(origin -> origin != null && origin.topicId().equals(topic.id()));
+    }
+
     /** A translated offset can be too low, and a synchronized one too old. So only an unchanged, last one is exact. */
     private static boolean isExact(Topic original, @Nullable OffsetAndMetadata commit, Registry.@Nullable Copy copy) {
-        if (commit != null && !Checkpoint.isOwn(commit)) return true; // a person or a bookmark has chosen it
         if (copy == null || !copy.isLast()) return false;
         if (commit == null) return copy.offset() == 0;
         return commit.offset() == copy.offset()

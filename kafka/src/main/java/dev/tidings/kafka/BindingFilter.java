@@ -1,5 +1,6 @@
 package dev.tidings.kafka;
 
+import dev.tidings.spi.Topology;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.errors.RetriableException;
@@ -25,12 +26,14 @@ final class BindingFilter {
 
     private final String queue;
     private final Cluster cluster;
+    private final Topology declared;
     private final Map<Route, Verdict> verdicts = new HashMap<>();
     private @Nullable Verdict ifUnbound; // null before the read
 
-    BindingFilter(String queue, Cluster cluster) {
+    BindingFilter(String queue, Cluster cluster, Topology declared) {
         this.queue = queue;
         this.cluster = cluster;
+        this.declared = declared;
     }
 
     /** A record of another program has no routing key, so each queue of its topic gets it. */
@@ -42,11 +45,20 @@ final class BindingFilter {
         if (isBound(route)) return Verdict.DELIVER;
         var otherwise = ifUnbound == null ? readAnew() : ifUnbound;
         ifUnbound = otherwise;
-        return isBound(route) ? Verdict.DELIVER : otherwise;
+        return isBound(route) || isLostByTable(route) ? Verdict.DELIVER : otherwise;
     }
 
     private boolean isBound(Route route) {
         return cluster.registry().isBound(queue, route.topic(), route.key());
+    }
+
+    /** A restored database lacks the latest bindings until the supervisor's next repair. */
+    private boolean isLostByTable(Route route) {
+        return !cluster.registryLog().isShared()
+                && declared.bindings().stream()
+                        .anyMatch(each -> each.queue().equals(queue)
+                                && each.exchange().equals(route.topic())
+                                && Registry.matches(each.pattern(), route.key()));
     }
 
     private Verdict readAnew() {

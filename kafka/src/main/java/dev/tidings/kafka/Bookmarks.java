@@ -35,7 +35,7 @@ record Bookmarks(Cluster cluster, String queue) {
         var registry = cluster.registry();
         for (var name : registry.topicsOf(queue)) {
             var topic = cluster.topics().known(name);
-            if (topic == null) continue;
+            if (topic == null || cluster.topics().isUnreadable(name)) continue;
             var ranges = new HashMap<TopicPartition, Checkpoint.Range>();
             for (var id : topic.partitions()) {
                 var copy = registry.copyOf(queue, topic, id.partition());

@@ -94,6 +94,8 @@ final class Commits {
     void handOver(Collection<Partition> partitions) {
         var checkpoints = new HashMap<Partition, Checkpoint>();
         for (var partition : partitions) checkpoints.put(partition, dispatcher.read(() -> partition.checkpoint(0)));
+        // Kafka would take the commit for a new topic of the same name.
+        checkpoints.keySet().removeIf(partition -> cluster.topics().isGone(partition.topic()));
         if (isCommitted(checkpoints))
             checkpoints.forEach((partition, last) -> copy(partition, last, last.equals(Checkpoint.at(last.offset()))));
     }

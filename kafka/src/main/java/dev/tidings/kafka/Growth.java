@@ -38,6 +38,7 @@ final class Growth {
         if (recorded == 0) notePast(topic);
         else if (met.contains(topic.id()) && !isForeign(topic))
             cluster.registryLog().put(Map.of(foreignKey(topic), ""));
+        if (cluster.registryLog().get(foreignKey(topic)) != null) noteOriginals(topic);
         if (recorded == 0 || recorded >= topic.size()) return;
         if (isForeign(topic) || usesAdded(topic, recorded)) follow(topic);
     }
@@ -47,11 +48,15 @@ final class Growth {
         if (!wereWritten(topic.partitions())) return;
         cluster.registryLog().refresh();
         if (cluster.registry().partitionsOf(topic) > 0) return;
+        cluster.registryLog().put(Map.of(foreignKey(topic), ""));
+    }
+
+    /** A subscriber may bring the original's number to a mirror after a publisher has recorded the real one. */
+    private void noteOriginals(Topic topic) {
         for (var id : cluster.registry().formerIds(topic)) {
             int former = cluster.registry().partitionsOf(new Topic(topic.name(), id, topic.size()));
-            if (former > 0 && former < topic.size()) leave(topic, former);
+            if (former > 0 && former < topic.size() && !formerSizes(topic).containsKey(former)) leave(topic, former);
         }
-        cluster.registryLog().put(Map.of(foreignKey(topic), ""));
     }
 
     private boolean isForeign(Topic topic) {

@@ -2,6 +2,7 @@ package dev.tidings.kafka;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -36,6 +38,7 @@ final class Member implements ConsumerRebalanceListener {
 
     private final String queue;
     private final String ownTopic;
+    private final Supplier<Topology> declared;
     private final boolean isOrdered;
     private final Map<String, Topic> topics = new HashMap<>();
     private final Dispatcher dispatcher;
@@ -49,10 +52,11 @@ final class Member implements ConsumerRebalanceListener {
     private final Interval positions = new Interval(Duration.ofSeconds(1));
     private boolean isWorking;
 
-    Member(String queue, boolean isOrdered, Set<Topic> sources, Dispatcher dispatcher, Cluster cluster) {
+    Member(String queue, Supplier<Topology> declared, Set<Topic> sources, Dispatcher dispatcher, Cluster cluster) {
         this.queue = queue;
         this.ownTopic = cluster.layout().topicOf(queue);
-        this.isOrdered = isOrdered;
+        this.declared = declared;
+        this.isOrdered = declared.get().orderedQueues().contains(queue);
         this.dispatcher = dispatcher;
         this.cluster = cluster;
         for (var topic : sources) topics.put(topic.name(), topic);
@@ -122,7 +126,7 @@ final class Member implements ConsumerRebalanceListener {
 
     private void accept(KafkaConsumer<?, ?> source, ConsumerRecords<byte[], byte[]> records) {
         if (!records.isEmpty()) guard.check();
-        var filter = new BindingFilter(queue, cluster);
+        var filter = new BindingFilter(queue, cluster, declared.get());
         for (var id : records.partitions()) {
             var partition = requireNonNull(owned.get(id), "records of a partition that is not assigned");
             var all = records.records(id);

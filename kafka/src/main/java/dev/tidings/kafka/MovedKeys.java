@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -92,6 +93,10 @@ final class MovedKeys {
                 progress.size = size;
                 return true;
             }
+        if (Records.routingKey(record) == null && record.partition() >= progress.size) { // by whichever hash
+            progress.size = Objects.requireNonNullElse(sizes.higher(record.partition()), Integer.MAX_VALUE);
+            return true;
+        }
         if (Records.routingKey(record) == null || sizes.stream().anyMatch(size -> Records.isPlacedBy(record, size)))
             return false;
         progress.size = Integer.MAX_VALUE; // its publisher has seen a growth before this instance

@@ -43,7 +43,11 @@ record OwnEntries(RegistryTable table, Layout layout) {
     /** The table wins, because it goes with the inbox, and a mirror of the topic can be behind. */
     void share(Set<String> queues, RegistryTopic topic, String topicId) {
         if (queues.isEmpty()) return;
-        topic.write(about(queues, table.entries()), Set.of());
+        topic.refresh();
+        var entries = sizes(queues, table.entries());
+        entries.keySet().removeAll(topic.entries().keySet()); // other services publish by them
+        entries.putAll(about(queues, table.entries()));
+        topic.write(entries, Set.of());
         mark(queues, topicId);
     }
 
@@ -59,6 +63,7 @@ record OwnEntries(RegistryTable table, Layout layout) {
         queues.addAll(declared);
         queues.removeAll(newTo(topicId));
         var wanted = about(queues, topic.entries());
+        wanted.putAll(sizes(queues, topic.entries()));
         var removed = new HashSet<>(about(queues, table.entries()).keySet());
         for (var queue : queues)
             if (declared.contains(queue) || wanted.containsKey("queue " + queue))
@@ -79,6 +84,16 @@ record OwnEntries(RegistryTable table, Layout layout) {
         var queues = unshared();
         about(queues, entries).keySet().forEach(entries::remove);
         entries.putAll(about(queues, table.entries()));
+    }
+
+    /** Returns the numbers of partitions by which the backlog of these queues was placed. */
+    private static Map<String, String> sizes(Set<String> queues, NavigableMap<String, String> entries) {
+        var found = new TreeMap<String, String>();
+        for (var queue : queues)
+            for (var topic : RegistryLog.below("start " + queue, entries).keySet())
+                for (var words : Set.of("topic " + topic, "grown " + topic))
+                    RegistryLog.below(words, entries).forEach((rest, value) -> found.put(words + " " + rest, value));
+        return found;
     }
 
     private Map<String, String> about(Set<String> queues, NavigableMap<String, String> entries) {

@@ -103,6 +103,13 @@ final class Registry {
         return former != null && current != null && !former.startsWith(current) && !current.startsWith(former);
     }
 
+    boolean haveSameClusterId(Topic one, Topic other) {
+        var home = homeOf(one.name(), one.id());
+        return home != null
+                && String.valueOf(homeOf(other.name(), other.id()))
+                        .startsWith(words(home).getFirst() + " ");
+    }
+
     void mirrored(String queue, Topic topic) {
         log.put(Map.of(key("mirrored", queue, topic.name()), topic.id()));
     }

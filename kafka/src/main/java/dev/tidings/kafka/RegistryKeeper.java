@@ -140,6 +140,9 @@ final class RegistryKeeper {
             copy();
             for (var queue : byPosition) new Bookmarks(cluster, queue).set();
             if (!byPosition.isEmpty()) copy();
+            // These come last, because they go on without a bookmark too.
+            for (var queue : queues()) if (!byPosition.contains(queue)) new Bookmarks(cluster, queue).set();
+            copy();
         });
         if (!copier.join(byPosition.isEmpty() ? LAST_COPY_WITHIN : ClientSettings.PATIENCE))
             log.debug("the last positions are not stored in time");

@@ -101,10 +101,7 @@ final class Starts {
                 cluster, queue, topic, formerId == null ? committedIfAllowed(queue) : cluster.committed(queue));
         var original = arrival.original(formerId);
         if (original != null) {
-            var service = keeper.service();
-            var doubts = service != null && service.byPosition().contains(queue)
-                    ? arrival.skipHandled(original)
-                    : List.<String>of();
+            var doubts = skipHandled(queue, arrival, original);
             if (!doubts.isEmpty()) {
                 if (formerId == null) registry.start(queue, original, Map.of()); // so that the members leave
                 return doubts;
@@ -115,6 +112,14 @@ final class Starts {
             arrival.acceptLoss();
             registry.start(queue, topic, Map.of());
         } else if (wantedSince != null) begin(queue, topic, wantedSince);
+        return List.of();
+    }
+
+    private List<String> skipHandled(String queue, Arrival arrival, Topic original) {
+        var service = keeper.service();
+        if (service != null && service.byPosition().contains(queue)) return arrival.skipHandled(original);
+        // The inbox lacks old records, and those that a former program has handled.
+        if (!arrival.isReturn() && !cluster.topics().isUnreadable(original.name())) arrival.skipHandled(original);
         return List.of();
     }
 

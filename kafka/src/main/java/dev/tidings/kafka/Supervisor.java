@@ -76,8 +76,8 @@ final class Supervisor {
         return !pending.isEmpty();
     }
 
-    boolean isOrdered(String queue) {
-        return wanted.orderedQueues().contains(queue);
+    Topology wanted() {
+        return wanted;
     }
 
     /**

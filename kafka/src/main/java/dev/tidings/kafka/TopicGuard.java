@@ -38,12 +38,9 @@ final class TopicGuard implements Deserializer<byte[]>, ClusterResourceListener 
         long seen = updates.get();
         if (seen == checkedUpdates) return;
         topics.lookUp(expected.stream().map(Topic::name).toList());
-        for (var topic : expected) {
-            var current = topics.known(topic.name());
-            if (topics.isMissing(topic.name())
-                    || (current != null && !current.id().equals(topic.id())))
+        for (var topic : expected)
+            if (topics.isGone(topic))
                 throw new UnknownTopicOrPartitionException("the topic " + topic.name() + " was deleted");
-        }
         checkedUpdates = seen;
     }
 }

@@ -48,6 +48,7 @@ final class Topics {
     private final Map<String, KafkaException> absent = new ConcurrentHashMap<>();
     private final Map<String, Set<AclOperation>> rights = new ConcurrentHashMap<>();
     private final Map<String, String> lastIds = new ConcurrentHashMap<>();
+    private final Set<String> seenIds = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean hasReplacement = new AtomicBoolean();
     private final Map<Integer, Node> leaders = new ConcurrentHashMap<>();
 
@@ -113,6 +114,16 @@ final class Topics {
         return hasReplacement.getAndSet(false);
     }
 
+    boolean hasSeen(Topic topic) {
+        return seenIds.contains(topic.id());
+    }
+
+    /** Returns whether the topic was missing or had another id at the last look. */
+    boolean isGone(Topic topic) {
+        var current = known(topic.name());
+        return isMissing(topic.name()) || (current != null && !current.id().equals(topic.id()));
+    }
+
     /** Returns whether the cluster has said that the topic does not exist. */
     boolean isMissing(String name) {
         return absent.get(name) instanceof UnknownTopicOrPartitionException;
@@ -140,6 +151,7 @@ final class Topics {
                 var found = Calls.answer(call);
                 var id = found.topicId().toString();
                 rights.put(name, Objects.requireNonNullElse(found.authorizedOperations(), Set.of()));
+                seenIds.add(id);
                 known.put(name, new Topic(name, id, found.partitions().size()));
                 if (!id.equals(Objects.requireNonNullElse(lastIds.put(name, id), id))) hasReplacement.set(true);
                 absent.remove(name);

@@ -102,6 +102,22 @@ class MovedKeysTest {
         assertHandledInOrder(55);
     }
 
+    /** The clients on librdkafka have another hash. */
+    @Test
+    @Tag("release-large")
+    void a_record_in_an_added_partition_waits_whichever_hash_has_placed_it() {
+        start().close();
+        sendForeign(0, 20);
+        growTo(20);
+        try (var producer = SharedKafka.producer(Map.of())) {
+            for (var key : KEYS)
+                Calls.answer(producer.send(new ProducerRecord<>(
+                        topic, 2 + key.hashCode() % 18, key.getBytes(UTF_8), (key + 20).getBytes(UTF_8))));
+        }
+
+        assertHandledInOrder(21);
+    }
+
     @Test
     @Tag("release-large")
     void a_backlog_stays_in_order_across_two_growths() {

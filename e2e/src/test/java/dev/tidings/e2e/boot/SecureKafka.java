@@ -15,11 +15,14 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -158,6 +161,14 @@ public final class SecureKafka {
     public void clear() throws Exception {
         admin.deleteTopics(admin.listTopics().names().get()).all().get();
         await().until(() -> admin.listTopics().names().get().isEmpty());
+    }
+
+    void revokeAll(String user) throws Exception {
+        var rights = new AclBindingFilter(
+                ResourcePatternFilter.ANY,
+                new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY));
+        admin.deleteAcls(List.of(rights)).all().get();
+        await().until(() -> admin.describeAcls(rights).values().get().isEmpty());
     }
 
     /** @param name a prefix if it ends with an asterisk */

@@ -128,6 +128,27 @@ class SmallestRightsTest {
     }
 
     @Test
+    void two_instances_outlast_a_time_without_any_right() throws Exception {
+        createBindings();
+        grantEvents("grower");
+        grant("grower", bindings, READ, WRITE);
+        ledger.start(brokerOf("grower"), ledger.on(name));
+        var service = ledger.start(brokerOf("grower"), ledger.on(name));
+        service.publisher().publish(new Ledger.Entry(0));
+        ledger.awaitEffects(1);
+
+        kafka.revokeAll("grower");
+        ledger.write(kafka.servers(), 1, 10);
+        await().untilAsserted(() -> assertThat(service.troubles()).asString().contains("may not describe"));
+        grantEvents("grower");
+
+        ledger.awaitEffects(10);
+        await().untilAsserted(() -> assertThat(service.troubles()).isEmpty());
+        service.publisher().publish(new Ledger.Entry(10));
+        ledger.awaitEffects(11);
+    }
+
+    @Test
     void a_type_needs_no_right_on_the_topics_that_the_service_leaves_alone() throws Exception {
         grantEvents("plain");
         var seen = new AtomicBoolean();

@@ -131,6 +131,11 @@ public final class Ledger implements AutoCloseable {
         }
     }
 
+    /** Empties a table of the store. */
+    void empty(String table) {
+        sql.execute("delete from " + name + "." + table);
+    }
+
     List<Integer> effects() {
         return sql.query("select number from " + name + ".effect order by id", (row, index) -> row.getInt(1));
     }

@@ -20,6 +20,7 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +40,9 @@ class MirrorTest {
     private final String mirror = cluster.bootstrapServers();
     private final Admin admin = Admin.create(Map.of("bootstrap.servers", mirror));
     private final Map<Case, Ledger> ledgers = new EnumMap<>(Case.class);
+
+    /** Its backlog precedes MirrorMaker, which then translates its offset to a lower one. */
+    private final Ledger lagging = new Ledger(Ledger.BY_NUMBER);
 
     enum Case {
         EQUAL,
@@ -65,25 +69,34 @@ class MirrorTest {
             topics.add(ledger.name);
             if (each.name().endsWith("BINDINGS")) topics.add(ledger.name + ".bindings");
         }
+        handleSixty(lagging, 0);
+        lagging.write(source, 60, 300);
+        topics.add(lagging.name);
         try (var running = new MirrorMaker(directory, source, mirror, topics)) {
+            await().ignoreExceptions().until(() -> endOf(lagging) == 300 && offsetOf(lagging) > 0);
             for (var each : ledgers.entrySet()) {
                 var ledger = each.getValue();
                 int shift = each.getKey().shift();
-                await().ignoreExceptions()
-                        .until(() -> requireNonNull(admin.listConsumerGroupOffsets(ledger.name)
-                                                .partitionsToOffsetAndMetadata()
-                                                .get()
-                                                .get(ledger.partition))
-                                        .offset()
-                                == 60 - shift);
+                await().ignoreExceptions().until(() -> offsetOf(ledger) == 60 - shift);
                 ledger.write(source, 60, 100);
-                await().until(() -> admin.listOffsets(Map.of(ledger.partition, OffsetSpec.latest()))
-                                .partitionResult(ledger.partition)
-                                .get()
-                                .offset()
-                        == 100 - shift);
+                await().until(() -> endOf(ledger) == 100 - shift);
             }
         }
+    }
+
+    private long offsetOf(Ledger ledger) throws Exception {
+        return requireNonNull(admin.listConsumerGroupOffsets(ledger.name)
+                        .partitionsToOffsetAndMetadata()
+                        .get()
+                        .get(ledger.partition))
+                .offset();
+    }
+
+    private long endOf(Ledger ledger) throws Exception {
+        return admin.listOffsets(Map.of(ledger.partition, OffsetSpec.latest()))
+                .partitionResult(ledger.partition)
+                .get()
+                .offset();
     }
 
     private void handleSixty(Ledger ledger, int expired) throws Exception {
@@ -101,17 +114,33 @@ class MirrorTest {
     @AfterAll
     void close() {
         ledgers.values().forEach(Ledger::close);
+        lagging.close();
         admin.close();
         cluster.close();
     }
 
+    @Test
+    void entries_that_the_inbox_has_forgotten_do_not_repeat() {
+        lagging.empty("inbox");
+
+        lagging.start(mirror);
+
+        lagging.awaitEffects(300);
+    }
+
     @ParameterizedTest
     @EnumSource
-    void the_waiting_entries_take_effect_once(Case setup) {
+    void the_waiting_entries_take_effect_once_also_after_the_way_back(Case setup) throws Exception {
         var ledger = requireNonNull(ledgers.get(setup));
 
         try (var service = ledger.start(mirror)) {
             ledger.awaitEffects(100);
+            assertThat(service.troubles()).extracting(Trouble::code).doesNotContain("records-lost");
+        }
+
+        ledger.write(source, 100, 110);
+        try (var service = ledger.start(source)) {
+            ledger.awaitEffects(110);
             assertThat(service.troubles()).extracting(Trouble::code).doesNotContain("records-lost");
         }
     }

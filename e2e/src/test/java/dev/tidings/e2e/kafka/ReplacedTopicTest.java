@@ -82,6 +82,30 @@ class ReplacedTopicTest {
         ledger.awaitEffects(10);
     }
 
+    /** MirrorMaker keeps the commit of a former program until the translated offset grows. */
+    @Test
+    void an_old_offset_of_another_program_in_a_copy_repeats_nothing() throws Exception {
+        copyCluster(4, written);
+        commit(new OffsetAndMetadata(1));
+
+        ledger.start(servers);
+
+        ledger.awaitEffects(10);
+    }
+
+    @Test
+    void a_running_subscriber_does_not_take_an_emptied_cluster_for_a_mirror() throws Exception {
+        ledger.start(servers);
+        ledger.write(servers, 0, 10);
+        ledger.awaitEffects(10);
+
+        admin.deleteTopics(List.of(ledger.name + ".bindings"));
+        replaceTopic();
+        ledger.write(servers, 10, 40);
+
+        ledger.awaitEffects(40);
+    }
+
     /** Leaves what a mirror has after six of ten entries: a new topic, no bindings, and the commit's old metadata. */
     private void copyCluster(long translatedOffset, Instant timeInCopy) throws Exception {
         var service = ledger.start(servers);
