@@ -10,3 +10,4 @@ tidings:
       id-from: message-id
       subject-from: header:kafka-key
       ordered: block
+      concurrency: 1

@@ -11,3 +11,4 @@ tidings:
       id-from: field:id
       subject-from: header:kafka-key
       ordered: block
+      concurrency: 1

@@ -2,14 +2,32 @@ package dev.tidings.spring;
 
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
+import java.util.Map;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.json.JsonMapper;
 
 /** CloudEvents JSON with its own mapper for records, so the application's JSON settings for HTTP do not change them. */
 @Configuration(proxyBeanMethods = false)
 class JsonFormatConfiguration {
+
+    /**
+     * With annotations that are too old, Jackson may fail only at its first map, such as the headers of a message. This
+     * fails the start instead, and {@link JacksonFailureAnalyzer} explains it.
+     */
+    @Bean
+    static BeanFactoryPostProcessor tidingsJacksonCheck() {
+        return beans -> {
+            try {
+                JsonMapper.shared().writeValueAsString(Map.of());
+            } catch (LinkageError e) {
+                throw new IllegalStateException("The versions of Jackson's jars do not match: " + e.getMessage(), e);
+            }
+        };
+    }
 
     @Bean
     @ConditionalOnMissingBean

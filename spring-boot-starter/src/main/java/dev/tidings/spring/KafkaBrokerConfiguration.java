@@ -1,11 +1,14 @@
 package dev.tidings.spring;
 
 import dev.tidings.spi.Broker;
+import dev.tidings.spring.TidingsAutoConfiguration.Declarations;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -36,6 +39,16 @@ class KafkaBrokerConfiguration {
                 environment.containsProperty("tidings.broker.max-in-flight"),
                 "spring.kafka.producer.buffer-memory");
         return KafkaSettings.builder(properties, context).build();
+    }
+
+    @Bean
+    SmartInitializingSingleton tidingsSpringKafkaDifferences(
+            TidingsProperties properties, Declarations declarations, Environment environment) {
+        return () -> {
+            SpringKafkaDifferences.warnOfConcurrency(
+                    declarations.subscriptions(), new SubscriptionSettings(properties.subscriptions()));
+            SpringKafkaDifferences.warnOfKeys(declarations.events().types(), environment);
+        };
     }
 
     private static void requireAdapter(ApplicationContext context) {

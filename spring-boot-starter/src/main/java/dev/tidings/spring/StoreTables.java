@@ -25,7 +25,8 @@ record StoreTables(
         DataSource dataSource, String schema, @Nullable StoreMigration migration, boolean wanted) {
 
     private static final String WITHOUT_DATABASE = "Set it to false to work without outbox and inbox: events then leave"
-            + " before the commit and are handled at least once. Or define your own Store bean.";
+            + " before the commit and are handled at least once. Or define your own Store bean."
+            + " Ordered subscriptions and sagas need a store: for them, move the service's data to PostgreSQL.";
 
     /**
      * Returns a store whose tables are ready, or will be as soon as the database answers.

@@ -225,6 +225,11 @@ record SubscriptionSettings(Map<String, String> values, boolean isSlice) {
         return applied;
     }
 
+    boolean hasConcurrency(String queue) {
+        var suffix = Setting.CONCURRENCY.suffix;
+        return values.containsKey(queue + suffix) || values.containsKey('"' + queue + '"' + suffix);
+    }
+
     private Map<String, Map<Setting, Value>> byQueue(List<String> queues) {
         var byQueue = new HashMap<String, Map<Setting, Value>>();
         new TreeMap<>(values).forEach((indexed, value) -> {

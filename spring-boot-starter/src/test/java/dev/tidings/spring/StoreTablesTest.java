@@ -1,6 +1,7 @@
 package dev.tidings.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Transaction;
@@ -11,9 +12,11 @@ import dev.tidings.spi.store.Store;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -68,6 +71,20 @@ class StoreTablesTest {
                 .withPropertyValues("tidings.store.migrate=false")
                 .run(context -> assertThat(failureOf(context))
                         .contains("no tables of Tidings", "./tidings schema", "set tidings.store.migrate to true"));
+    }
+
+    @Test
+    void another_database_is_refused_with_a_remedy_for_ordered_subscriptions() {
+        var h2 = answering(DataSource.class, answering(Connection.class, answering(DatabaseMetaData.class, "H2")));
+        var tables = new StoreTables(h2, "tidings", null, false);
+
+        assertThatThrownBy(() -> tables.open(source -> PostgresStore.of(source, "tidings"), () -> {}))
+                .hasMessageContainingAll("leads to H2", "Ordered subscriptions", "data to PostgreSQL");
+    }
+
+    private static <T> T answering(Class<T> type, Object answer) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answer));
     }
 
     @Test
