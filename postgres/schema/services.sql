@@ -26,7 +26,7 @@ create table service_binding (
     PRIMARY KEY (source, queue, type, exchange, routing_key)
 );
 
--- The bindings and positions of this service's queues on Kafka (ADR 42). Other transports leave it empty.
+-- Notes on this service's queues: their added exchanges (ADR 41), and on Kafka their bindings and positions (ADR 42).
 create table service_broker_note (
     key   text not null,
     value text not null,
