@@ -103,7 +103,8 @@ record Depot(boolean isBroken) {
     }
 
     private Saga<State> saga() {
-        var timeout = isBroken ? SOON : Duration.ofHours(1);
+        // On a slow machine, an overdue saga waits this long once more.
+        var timeout = isBroken ? SOON : Duration.ofSeconds(40);
         var again = Backoff.fixed(Duration.ofMillis(10)).attempts(3);
         return Saga.named("order", 1, State.class)
                 .startedBy(Placed.class, Placed::order, placed -> new State(placed.order()))
