@@ -2,6 +2,7 @@ package dev.tidings.spring;
 
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.store.Store;
 import java.util.Map;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -16,11 +17,13 @@ class JsonFormatConfiguration {
 
     /**
      * With annotations that are too old, Jackson may fail only at its first map, such as the headers of a message. This
-     * fails the start instead, and {@link JacksonFailureAnalyzer} explains it.
+     * fails the start instead, and {@link JacksonFailureAnalyzer} explains it. Without a store, a service may never
+     * meet a map.
      */
     @Bean
     static BeanFactoryPostProcessor tidingsJacksonCheck() {
         return beans -> {
+            if (beans.getBeanNamesForType(Store.class, true, false).length == 0) return;
             try {
                 JsonMapper.shared().writeValueAsString(Map.of());
             } catch (LinkageError e) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.tidings.testkit.memory.InMemoryStore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -19,6 +20,7 @@ class OldAnnotationsTest {
         new ApplicationContextRunner()
                 .withClassLoader(loader)
                 .withBean(LazyInitializationBeanFactoryPostProcessor.class)
+                .withBean("store", loader.loadClass(InMemoryStore.class.getName()))
                 .withUserConfiguration(loader.loadClass(JsonFormatConfiguration.class.getName()))
                 .run(context -> {
                     assertThat(context).hasFailed();
