@@ -32,7 +32,7 @@ final class RegistryKeeper {
     private volatile @Nullable OwnEntries own;
     private volatile @Nullable String topicId;
     private volatile boolean isComplete = true;
-    private volatile long refusedUntil = System.nanoTime();
+    private volatile @Nullable Long refusedAt;
 
     RegistryKeeper(Cluster cluster) {
         this.cluster = cluster;
@@ -75,20 +75,25 @@ final class RegistryKeeper {
         if (needsTopic()
                 || !(failure instanceof TopicAuthorizationException refusal)
                 || !refusal.unauthorizedTopics().contains(name)) return false;
-        refusedUntil = System.nanoTime() + REFUSAL_HOLDS.toNanos();
+        refusedAt = System.nanoTime();
         return true;
     }
 
     /** Chooses the place, and reads it. Returns false if there is none. Only the supervisor calls it. */
     boolean open() {
         var topic = cluster.topics().known(name);
-        boolean isAllowed = !cluster.topics().isUnreadable(name)
-                && !cluster.topics().isUnwritable(name)
-                && System.nanoTime() - refusedUntil >= 0;
-        if (topic != null && (isAllowed || needsTopic())) openTopic(topic);
+        if (topic != null && (needsTopic() || isAllowed())) openTopic(topic);
         else if (needsTopic()) return false;
         else openTable();
         return true;
+    }
+
+    /** A service without queues may never have to write. It reads the topic to find the queues for its commands. */
+    private boolean isAllowed() {
+        if (cluster.topics().isUnreadable(name)) return false;
+        var refused = refusedAt;
+        if (cluster.topics().isUnwritable(name)) return refused == null && queues().isEmpty();
+        return refused == null || System.nanoTime() - refused > REFUSAL_HOLDS.toNanos();
     }
 
     private void openTable() {

@@ -13,6 +13,7 @@ import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.EventClass;
 import dev.tidings.EventType;
+import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
 import dev.tidings.ReplyType;
 import dev.tidings.Subject;
@@ -26,6 +27,8 @@ import dev.tidings.operations.doctor.Doctor;
 import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.saga.Saga;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.PublishOutcome;
 import dev.tidings.testkit.Patience;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -221,6 +224,25 @@ class SmallestRightsTest {
             assertThat(host.requester().request(new Check("8"), Patience.OF_CONTRACTS))
                     .isEqualTo(new Checked("8"));
         }
+    }
+
+    @Test
+    void a_publisher_who_may_only_read_the_shared_topic_works_with_or_without_its_entries() throws Exception {
+        createBindings();
+        grant("viewer", bindings, READ);
+        grant("viewer", name, WRITE);
+        var entry = EventClass.of(Ledger.Entry.class, "ledger.entry").exchange(name);
+        ledger.start(ledger.builder(brokerOf("viewer")).event(entry))
+                .publisher()
+                .publish(new Ledger.Entry(0));
+        ledger.start(brokerOf(SecureKafka.ROOT).consumer(Map.of("auto.offset.reset", "earliest")), ledger.on(name));
+        ledger.awaitEffects(1);
+
+        var broker = brokerOf("viewer").build();
+        ledger.start(ledger.builder(brokerOf("viewer")).broker(broker).event(entry));
+
+        var needsQueue = new OutgoingMessage(name, "ledger.entry", MessageProperties.none(), new byte[1]);
+        assertThat(broker.publish(needsQueue).toCompletableFuture().get()).isInstanceOf(PublishOutcome.Confirmed.class);
     }
 
     private void createBindings() throws Exception {
