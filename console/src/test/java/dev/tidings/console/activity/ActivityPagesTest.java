@@ -66,8 +66,16 @@ class ActivityPagesTest {
                 .postJson("api/v1/jobs/orders/" + id + "/start", "{\"stopAbove\": 2.5}")
                 .ok();
         await().until(() -> retries(console) == 10);
-        console.database().execute("update orders.operator_job set moved_at = now() - interval '1 min'");
-        assertThat(console.viewer().page(address).select("#hold").text()).contains("Nobody consumes queue mails.queue");
+        await().untilAsserted(
+                        () -> { // the job may still note its progress
+                            console.database()
+                                    .execute("update orders.operator_job set moved_at = now() - interval '1 min'");
+                            assertThat(console.viewer()
+                                            .page(address)
+                                            .select("#hold")
+                                            .text())
+                                    .contains("Nobody consumes queue mails.queue");
+                        });
 
         console.stop();
         console.database().execute("update orders.unhandled set state = 'DEAD', due_at = null, ended = 1");
