@@ -23,10 +23,14 @@ final class UserProjects {
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Pattern VERSION = Pattern.compile("<version>(.+)</version>");
 
-    private final Path directory = Tools.emptied(Path.of("target/boot-versions"));
-    private final Path copies = directory.resolve("tidings");
+    private final Path directory;
+    private final Path copies;
 
     UserProjects(List<Boot> projects) throws IOException, InterruptedException {
+        // Test classes run side by side.
+        directory = Tools.emptied(
+                Path.of("target/boot-versions", projects.getFirst().name()));
+        copies = directory.resolve("tidings");
         var parent = Files.readString(Tools.ROOT.resolve("pom.xml"));
         Files.writeString(Files.createDirectory(copies).resolve("pom.xml"), parent);
         for (var module :
