@@ -31,6 +31,7 @@ final class Commits {
     private final KafkaConsumer<?, ?> consumer;
     private final Dispatcher dispatcher;
     private final Cluster cluster;
+    private final RegistryKeeper keeper;
     private final Interval round = new Interval(EVERY);
     private final Map<Partition, Committed> committed = new HashMap<>();
     private boolean hasFailed;
@@ -38,11 +39,12 @@ final class Commits {
     /** @param next the partition's next offset at that time */
     private record Committed(Checkpoint checkpoint, long next, Interval copies) {}
 
-    Commits(String queue, KafkaConsumer<?, ?> consumer, Dispatcher dispatcher, Cluster cluster) {
+    Commits(String queue, KafkaConsumer<?, ?> consumer, Dispatcher dispatcher, Cluster cluster, RegistryKeeper keeper) {
         this.queue = queue;
         this.consumer = consumer;
         this.dispatcher = dispatcher;
         this.cluster = cluster;
+        this.keeper = keeper;
     }
 
     /** Returns whether the last commit has failed, so that the next one waits for its round. */
@@ -65,13 +67,24 @@ final class Commits {
         var changes = dispatcher.read(() -> changesOf(partitions, prefetch));
         var checkpoints = new HashMap<Partition, Checkpoint>();
         changes.forEach((partition, change) -> checkpoints.put(partition, change.checkpoint()));
-        hasFailed = !isCommitted(checkpoints);
+        hasFailed = !isCommitted(checkpoints) || !isCopied(changes);
         if (hasFailed) return;
         committed.putAll(changes);
         dispatcher.change(() -> checkpoints.forEach((partition, checkpoint) -> partition.marked(checkpoint.mark())));
+    }
+
+    /** A partition delivers nothing before its first mark, which waits for this. */
+    private boolean isCopied(Map<Partition, Committed> changes) {
         changes.forEach((partition, change) -> {
             if (change.copies().isOver()) copy(partition, change.checkpoint(), false);
         });
+        try {
+            if (!committed.keySet().containsAll(changes.keySet())) keeper.copyTakeOver(queue);
+            return true;
+        } catch (RetriableException e) {
+            log.debug("cannot copy the offsets now, queue={}: {}", queue, Calls.reasonOf(e));
+            return false;
+        }
     }
 
     /** A mark leads by two prefetches, or by twice the progress of the last round. It never moves back. */

@@ -59,7 +59,7 @@ final class GroupReader extends QueueReader {
         if (mayRead && member != null && member.reads(sources)) return;
         leave();
         if (!mayRead) return;
-        if (!sources.isEmpty()) member = new Member(queue, supervisor::wanted, sources, dispatcher, cluster);
+        if (!sources.isEmpty()) member = new Member(queue, supervisor, sources, dispatcher, cluster);
         else if (!isDeclaring) report("the queue has no topic", "Declare the queue, and provide its topics.");
     }
 

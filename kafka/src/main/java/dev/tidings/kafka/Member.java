@@ -52,17 +52,17 @@ final class Member implements ConsumerRebalanceListener {
     private final Interval positions = new Interval(Duration.ofSeconds(1));
     private boolean isWorking;
 
-    Member(String queue, Supplier<Topology> declared, Set<Topic> sources, Dispatcher dispatcher, Cluster cluster) {
+    Member(String queue, Supervisor supervisor, Set<Topic> sources, Dispatcher dispatcher, Cluster cluster) {
         this.queue = queue;
         this.ownTopic = cluster.layout().topicOf(queue);
-        this.declared = declared;
+        this.declared = supervisor::wanted;
         this.isOrdered = declared.get().orderedQueues().contains(queue);
         this.dispatcher = dispatcher;
         this.cluster = cluster;
         for (var topic : sources) topics.put(topic.name(), topic);
         this.guard = new TopicGuard(cluster.topics(), sources);
         this.consumer = cluster.settings().newMember(queue, guard);
-        this.commits = new Commits(queue, consumer, dispatcher, cluster);
+        this.commits = new Commits(queue, consumer, dispatcher, cluster, supervisor.keeper());
         this.barrier = new Barrier(
                 queue,
                 sources.stream().filter(each -> !each.name().equals(ownTopic)).toList(),

@@ -25,6 +25,10 @@ record OwnEntries(RegistryTable table, Layout layout) {
         return queuesWhere(HERE::equals);
     }
 
+    Set<String> shared() {
+        return queuesWhere(original -> !original.equals(HERE));
+    }
+
     /** Returns the queues that have not last used this shared topic. */
     Set<String> newTo(String topicId) {
         return queuesWhere(original -> !original.equals(topicId));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.change.HostedService;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,6 +34,7 @@ final class RegistryKeeper {
     private volatile @Nullable String topicId;
     private volatile boolean isComplete = true;
     private volatile @Nullable Long refusedAt;
+    private volatile boolean hasChangedPlace;
 
     RegistryKeeper(Cluster cluster) {
         this.cluster = cluster;
@@ -100,7 +102,10 @@ final class RegistryKeeper {
         var entries = own;
         boolean wasShared = registry.isShared();
         registry.use(entries == null ? withoutQueues : entries.table());
-        if (entries != null) entries.keepHere(queues());
+        if (entries != null) {
+            hasChangedPlace |= !Collections.disjoint(entries.shared(), queues());
+            entries.keepHere(queues());
+        }
         isComplete = true;
         if (wasShared) log.info("working without the topic {}, which only commands, sagas and requests need", name);
     }
@@ -120,6 +125,7 @@ final class RegistryKeeper {
     private void complete(OwnEntries entries, Topic topic) {
         try {
             entries.table().refresh();
+            hasChangedPlace |= !Collections.disjoint(entries.unshared(), queues());
             entries.share(entries.newTo(topic.id()), registry.topic(), topic.id());
             isComplete = true;
         } catch (RegistryTable.Unavailable e) { // broadcasts and requests need no database
@@ -129,6 +135,21 @@ final class RegistryKeeper {
             own = null;
             isComplete = true;
         }
+    }
+
+    /** Returns whether earlier instances had other rights. They may still run, and read the other place. */
+    boolean hasChangedPlace() {
+        return hasChangedPlace;
+    }
+
+    /**
+     * Stores that a member has taken partitions of the queue, if it identifies records by position. On a mirror, the
+     * bookmark of the former member would repeat all that this one handles.
+     */
+    void copyTakeOver(String queue) {
+        if (own == null || !requireNonNull(service).byPosition().contains(queue)) return;
+        if (registry.isShared()) registry.topic().settle();
+        alone(this::copy);
     }
 
     /** Brings the database up to date, without waiting for it. */
@@ -168,14 +189,20 @@ final class RegistryKeeper {
 
     private Thread inBackground(Runnable step) {
         return Thread.ofPlatform().daemon().name("tidings-kafka-copy").start(() -> {
-            copying.lock();
             try {
-                step.run();
+                alone(step);
             } catch (KafkaException | IllegalStateException e) {
                 log.debug("cannot copy the bindings now: {}", Calls.reasonOf(e));
-            } finally {
-                copying.unlock();
             }
         });
+    }
+
+    private void alone(Runnable step) {
+        copying.lock();
+        try {
+            step.run();
+        } finally {
+            copying.unlock();
+        }
     }
 }

@@ -37,6 +37,9 @@ final class Supervisor {
     private static final Duration SOON = Duration.ofMillis(100);
     private static final Duration FULL_LOOK = Duration.ofSeconds(5);
 
+    /** An instance with other rights learns of a binding by its next full look. Until then, it skips the type. */
+    private static final Duration UNTIL_OTHERS_KNOW = FULL_LOOK.plusSeconds(3);
+
     private final Cluster cluster;
     private final Registry registry;
     private final RegistryKeeper keeper;
@@ -49,6 +52,8 @@ final class Supervisor {
 
     private final Interval fullLook = new Interval(FULL_LOOK);
     private final Set<String> excused = new HashSet<>(); // only for the task's thread
+    private long knownToOthersAt = System.nanoTime(); // likewise
+    private boolean waitsForOthers; // likewise
 
     private record Declaration(Topology topology, CompletableFuture<Void> done) {}
 
@@ -123,7 +128,10 @@ final class Supervisor {
         try {
             cluster.producer().repair();
             if (fullLook.isOver() || !asked.isEmpty() || !cluster.state().isConnected() || !keeper.isComplete())
-                exclusively(() -> answer(asked, repair(wanted)));
+                exclusively(() -> {
+                    var missing = repair(wanted);
+                    if (!waitsForOthers) answer(asked, missing);
+                });
             else if (cluster.registryLog().isShared()) cluster.registryLog().refresh();
             cluster.state().resolve(CONNECTION);
             return BEAT;
@@ -192,7 +200,7 @@ final class Supervisor {
         cluster.compaction().record(topology);
         keeper.copyLater();
         // Otherwise the relay could publish an event before the service's own queue is bound.
-        if (topology.equals(wanted))
+        if (topology.equals(wanted) && !waitsForOthers)
             cluster.state().connected(cluster.settings().servers());
         return missing;
     }
@@ -216,7 +224,10 @@ final class Supervisor {
 
     /** The patterns come before the start, so that no consumer reads a topic with only some of them. */
     private void bind(Topology topology) {
+        boolean isNew = !topology.bindings().stream().allMatch(registry::hasBinding);
         registry.addBindings(topology.bindings());
+        if (isNew && keeper.hasChangedPlace()) knownToOthersAt = System.nanoTime() + UNTIL_OTHERS_KNOW.toNanos();
+        waitsForOthers = System.nanoTime() - knownToOthersAt < 0;
         var since = new HashMap<String, Map<String, Instant>>();
         for (var binding : topology.bindings())
             since.computeIfAbsent(binding.queue(), queue -> new HashMap<>())

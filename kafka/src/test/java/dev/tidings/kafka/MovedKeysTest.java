@@ -104,7 +104,6 @@ class MovedKeysTest {
 
     /** The clients on librdkafka have another hash. */
     @Test
-    @Tag("release-large")
     void a_record_in_an_added_partition_waits_whichever_hash_has_placed_it() {
         start().close();
         sendForeign(0, 20);

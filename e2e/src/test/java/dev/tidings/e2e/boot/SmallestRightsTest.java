@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.acl.AclOperation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +129,25 @@ class SmallestRightsTest {
                 .containsKey(name));
         service.publisher().publish(new Ledger.Entry(10));
         ledger.awaitEffects(11);
+    }
+
+    @Test
+    @Tag("sample")
+    void an_instance_with_more_rights_skips_no_type_that_its_successor_adds() throws Exception {
+        grantEvents("plain");
+        var old = ledger.start(brokerOf(SecureKafka.ROOT), ledger.on(name));
+        old.publisher().publish(new Ledger.Entry(0));
+        ledger.awaitEffects(1);
+        var loans = new AtomicInteger();
+
+        var next = ledger.start(ledger.builder(brokerOf("plain"))
+                .event(EventClass.of(Ledger.Entry.class, "ledger.entry").exchange(name))
+                .event(EventClass.of(Loan.class, "loan.granted").exchange(name).subject(Loan::id))
+                .subscribe(ledger.on(name).on(Loan.class, (message, tx) -> loans.incrementAndGet())));
+        for (int number = 0; number < 20; number++) next.publisher().publish(new Loan("L" + number));
+        old.close();
+
+        await().untilAsserted(() -> assertThat(loans).hasValue(20));
     }
 
     @Test

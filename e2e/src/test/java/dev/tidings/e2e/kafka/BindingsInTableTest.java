@@ -48,6 +48,7 @@ class BindingsInTableTest {
     }
 
     @Test
+    @Tag("sample")
     void an_old_instance_skips_no_record_of_a_newly_bound_type() {
         var old = ledger.start(service(false).subscribe(opened()));
         old.publisher().publish(new Opened(100));
@@ -64,6 +65,7 @@ class BindingsInTableTest {
     }
 
     @Test
+    @Tag("sample")
     void a_database_that_returns_without_a_binding_costs_no_record() {
         var publisher = ledger.start(service(false)).publisher();
         ledger.start(service(false).subscribe(opened()));
@@ -80,6 +82,7 @@ class BindingsInTableTest {
     }
 
     @Test
+    @Tag("sample")
     void a_backlog_stays_in_order_if_only_the_lost_topic_knew_the_former_number_of_partitions() throws Exception {
         ledger.start(service(true).subscribe(opened())).close();
         admin.createPartitions(Map.of(name, NewPartitions.increaseTo(5)));

@@ -136,6 +136,15 @@ public final class Ledger implements AutoCloseable {
         sql.execute("delete from " + name + "." + table);
     }
 
+    /** Returns a step that takes a table of the store back to its present rows. */
+    Runnable backUp(String table) {
+        sql.execute("create table %1$s.backup as table %1$s.%2$s".formatted(name, table));
+        return () -> {
+            empty(table);
+            sql.execute("insert into %1$s.%2$s table %1$s.backup".formatted(name, table));
+        };
+    }
+
     List<Integer> effects() {
         return sql.query("select number from " + name + ".effect order by id", (row, index) -> row.getInt(1));
     }

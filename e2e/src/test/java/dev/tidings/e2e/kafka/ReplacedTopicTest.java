@@ -82,8 +82,32 @@ class ReplacedTopicTest {
         ledger.awaitEffects(10);
     }
 
+    @Test
+    @Tag("sample")
+    void the_bookmark_of_a_former_instance_does_not_count_once_another_has_gone_on() throws Exception {
+        var former = ledger.start(servers);
+        ledger.write(servers, 0, 3, written);
+        ledger.awaitEffects(3);
+        former.close();
+        ledger.write(servers, 3, 6, written);
+        var next = ledger.start(servers);
+        ledger.awaitEffects(6);
+        var backToTheCrash = ledger.backUp("service_broker_note");
+        next.close();
+        backToTheCrash.run();
+        replaceByCopy(4, written);
+
+        var service = ledger.start(servers);
+
+        await().untilAsserted(() -> {
+            assertThat(ledger.effects()).hasSize(6);
+            assertThat(service.troubles()).asString().contains("would go on at 4");
+        });
+    }
+
     /** MirrorMaker keeps the commit of a former program until the translated offset grows. */
     @Test
+    @Tag("sample")
     void an_old_offset_of_another_program_in_a_copy_repeats_nothing() throws Exception {
         copyCluster(4, written);
         commit(new OffsetAndMetadata(1));
@@ -94,6 +118,7 @@ class ReplacedTopicTest {
     }
 
     @Test
+    @Tag("sample")
     void a_running_subscriber_does_not_take_an_emptied_cluster_for_a_mirror() throws Exception {
         ledger.start(servers);
         ledger.write(servers, 0, 10);
@@ -112,6 +137,10 @@ class ReplacedTopicTest {
         ledger.write(servers, 0, 6, written);
         ledger.awaitEffects(6);
         service.close();
+        replaceByCopy(translatedOffset, timeInCopy);
+    }
+
+    private void replaceByCopy(long translatedOffset, Instant timeInCopy) throws Exception {
         var commits = admin.listConsumerGroupOffsets(ledger.name)
                 .partitionsToOffsetAndMetadata()
                 .get();
