@@ -21,6 +21,8 @@
     <module>core</module>
     <module>json</module>
     <module>testkit</module>
+    <module>fixtures</module>
+    <module>simulation</module>
     <module>rabbitmq</module>
     <module>postgres</module>
     <module>kafka-server</module>
@@ -97,7 +99,7 @@
     <!-- No test lives long enough for the second compiler to pay, nor has a heap for several collectors. Verifying the
          classes would take a tenth of a test's start. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.compiler>
-    <!-- The simulations of core and testkit are the exception, in the later tiers. -->
+    <!-- The simulations are the exception, in the later tiers. -->
     <tests.simulations.level>1</tests.simulations.level>
     <tests.forks>1</tests.forks>
     <!-- Modules with long tests have a higher one, and start first. -->

@@ -48,6 +48,12 @@
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-fixtures</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-resilience4j</artifactId>
       <scope>test</scope>
     </dependency>
@@ -127,7 +133,7 @@
       <id>mutation</id>
       <properties>
         <mutation.of>dev.tidings.internal.outbox.*,dev.tidings.internal.consumer.*,dev.tidings.internal.inbox.*,dev.tidings.internal.deadletter.*,dev.tidings.deadletter.*,dev.tidings.Backoff,dev.tidings.RelaySettings</mutation.of>
-        <mutation.by>dev.tidings.BackoffTest,dev.tidings.RelaySettingsTest,dev.tidings.RetryAfterTest,dev.tidings.internal.*Test,dev.tidings.spi.*Test,dev.tidings.deadletter.*Test,dev.tidings.testkit.memory.InMemoryStoreTest,dev.tidings.testkit.internal.simulation.AttemptsTest,dev.tidings.testkit.internal.simulation.ClaimsTest,dev.tidings.testkit.internal.simulation.StoppingTest,dev.tidings.testkit.internal.simulation.WaitsThatEndTest,dev.tidings.testkit.internal.simulation.DatabaseProblemsTest,dev.tidings.testkit.internal.simulation.PoisonMessagesTest,dev.tidings.testkit.internal.simulation.BatchesTest,dev.tidings.testkit.internal.simulation.OnceTest,dev.tidings.testkit.internal.simulation.OutagesTest,dev.tidings.testkit.internal.simulation.BreakerSignalsTest,dev.tidings.testkit.internal.simulation.RelayTest,dev.tidings.testkit.internal.simulation.InternalErrorsTest,dev.tidings.testkit.internal.simulation.LanesTest,dev.tidings.testkit.internal.simulation.DueMessagesTest,dev.tidings.testkit.internal.simulation.StoreInOutboxTest,dev.tidings.testkit.internal.simulation.ConsumersTest,dev.tidings.testkit.internal.simulation.RelayLifecycleTest,dev.tidings.testkit.internal.simulation.WithoutStoreTest,dev.tidings.testkit.internal.simulation.DeadLetterQueueTest,dev.tidings.testkit.internal.simulation.ScheduleByScheduleTest</mutation.by>
+        <mutation.by>dev.tidings.BackoffTest,dev.tidings.RelaySettingsTest,dev.tidings.RetryAfterTest,dev.tidings.internal.*Test,dev.tidings.spi.*Test,dev.tidings.deadletter.*Test,dev.tidings.testkit.memory.InMemoryStoreTest,dev.tidings.simulation.engines.AttemptsTest,dev.tidings.simulation.engines.ClaimsTest,dev.tidings.simulation.engines.StoppingTest,dev.tidings.simulation.engines.WaitsThatEndTest,dev.tidings.simulation.engines.DatabaseProblemsTest,dev.tidings.simulation.engines.PoisonMessagesTest,dev.tidings.simulation.engines.BatchesTest,dev.tidings.simulation.engines.OnceTest,dev.tidings.simulation.engines.OutagesTest,dev.tidings.simulation.engines.BreakerSignalsTest,dev.tidings.simulation.engines.RelayTest,dev.tidings.simulation.engines.InternalErrorsTest,dev.tidings.simulation.engines.LanesTest,dev.tidings.simulation.engines.DueMessagesTest,dev.tidings.simulation.engines.StoreInOutboxTest,dev.tidings.simulation.engines.ConsumersTest,dev.tidings.simulation.engines.RelayLifecycleTest,dev.tidings.simulation.engines.WithoutStoreTest,dev.tidings.simulation.engines.DeadLetterQueueTest,dev.tidings.simulation.ScheduleByScheduleTest</mutation.by>
       </properties>
       <build>
         <plugins>
@@ -138,6 +144,8 @@
               <additionalClasspathElements>
                 <element>${project.basedir}/../core/target/test-classes</element>
                 <element>${project.basedir}/../testkit/target/test-classes</element>
+                <element>${project.basedir}/../simulation/target/classes</element>
+                <element>${project.basedir}/../simulation/target/test-classes</element>
               </additionalClasspathElements>
             </configuration>
           </plugin>

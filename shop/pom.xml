@@ -236,6 +236,12 @@
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-fixtures</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>

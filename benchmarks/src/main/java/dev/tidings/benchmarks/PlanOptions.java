@@ -3,7 +3,7 @@ package dev.tidings.benchmarks;
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.Scenario;
-import dev.tidings.testkit.internal.compatibility.PreviousRelease;
+import dev.tidings.fixtures.PreviousRelease;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;

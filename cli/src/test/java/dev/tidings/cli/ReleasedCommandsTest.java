@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.EventType;
 import dev.tidings.contracts.ContractFolder;
+import dev.tidings.fixtures.Surface;
 import dev.tidings.json.CloudEventsJson;
-import dev.tidings.testkit.internal.compatibility.Surface;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.tidings.cli;
 
-import dev.tidings.testkit.internal.docs.GeneratedTable;
+import dev.tidings.fixtures.GeneratedTable;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

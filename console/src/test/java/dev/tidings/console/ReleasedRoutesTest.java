@@ -1,6 +1,6 @@
 package dev.tidings.console;
 
-import dev.tidings.testkit.internal.compatibility.Surface;
+import dev.tidings.fixtures.Surface;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

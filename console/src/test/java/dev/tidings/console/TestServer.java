@@ -1,8 +1,8 @@
 package dev.tidings.console;
 
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.postgres.Migrations;
-import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.tidings.e2e;
 
+import dev.tidings.fixtures.GeneratedTable;
 import dev.tidings.spring.TidingsAutoConfiguration;
-import dev.tidings.testkit.internal.docs.GeneratedTable;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package dev.tidings.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.testkit.internal.simulation.SimulateCommand;
+import dev.tidings.simulation.SimulateCommand;
 import dev.tidings.torture.TortureCommand;
 import dev.tidings.torture.fault.Faults;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.tidings.e2e;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -3,7 +3,7 @@ package dev.tidings.e2e;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.tidings.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.internal.process.Watchdog;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.tidings.kafka;
 
+import dev.tidings.fixtures.QueueAdminContract;
 import dev.tidings.kafkaserver.KafkaCluster;
 import dev.tidings.kafkaserver.KafkaNode;
 import dev.tidings.spi.Broker;
@@ -7,7 +8,6 @@ import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.KeyedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
-import dev.tidings.testkit.internal.change.QueueAdminContract;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
 import java.util.UUID;

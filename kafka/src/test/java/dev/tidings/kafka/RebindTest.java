@@ -1,10 +1,10 @@
 package dev.tidings.kafka;
 
+import static dev.tidings.fixtures.QueueAdminContract.adminOf;
+import static dev.tidings.fixtures.QueueAdminContract.bindingOf;
+import static dev.tidings.fixtures.QueueAdminContract.drain;
+import static dev.tidings.fixtures.QueueAdminContract.publish;
 import static dev.tidings.testkit.contract.broker.BrokerSteps.declared;
-import static dev.tidings.testkit.internal.change.QueueAdminContract.adminOf;
-import static dev.tidings.testkit.internal.change.QueueAdminContract.bindingOf;
-import static dev.tidings.testkit.internal.change.QueueAdminContract.drain;
-import static dev.tidings.testkit.internal.change.QueueAdminContract.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;

@@ -1,8 +1,8 @@
 package dev.tidings.kafka;
 
+import static dev.tidings.fixtures.QueueAdminContract.publish;
 import static dev.tidings.testkit.contract.broker.BrokerSteps.declared;
 import static dev.tidings.testkit.contract.broker.BrokerSteps.eventually;
-import static dev.tidings.testkit.internal.change.QueueAdminContract.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.BrokerStatus;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.QueueAdminContract;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.BrokerSteps;
 import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
-import dev.tidings.testkit.internal.change.QueueAdminContract;
-import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.tidings.postgres;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tidings.fixtures.QueueAdminContract;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
-import dev.tidings.testkit.internal.change.QueueAdminContract;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

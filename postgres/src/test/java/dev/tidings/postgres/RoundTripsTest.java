@@ -1,7 +1,7 @@
 package dev.tidings.postgres;
 
-import static dev.tidings.testkit.internal.network.RoundTrips.fewest;
-import static dev.tidings.testkit.internal.network.RoundTrips.fewestHere;
+import static dev.tidings.fixtures.RoundTrips.fewest;
+import static dev.tidings.fixtures.RoundTrips.fewestHere;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,14 +13,14 @@ import dev.tidings.Tidings;
 import dev.tidings.Transaction;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.fixtures.RoundTrips;
+import dev.tidings.fixtures.RoundTrips.Step;
 import dev.tidings.postgres.Orders.Charge;
 import dev.tidings.postgres.Orders.Placed;
 import dev.tidings.postgres.Orders.ReserveGoods;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
-import dev.tidings.testkit.internal.network.RoundTrips;
-import dev.tidings.testkit.internal.network.RoundTrips.Step;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.tidings.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.internal.process.Watchdog;
 import java.io.IOException;
 import java.io.UncheckedIOException;

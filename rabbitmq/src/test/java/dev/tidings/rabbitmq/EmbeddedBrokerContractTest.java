@@ -1,9 +1,9 @@
 package dev.tidings.rabbitmq;
 
+import dev.tidings.fixtures.QueueAdminContract;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.TemporaryQueueContract;
-import dev.tidings.testkit.internal.change.QueueAdminContract;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 

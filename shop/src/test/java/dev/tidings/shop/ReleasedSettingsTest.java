@@ -1,6 +1,6 @@
 package dev.tidings.shop;
 
-import dev.tidings.testkit.internal.compatibility.Surface;
+import dev.tidings.fixtures.Surface;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.ConfigurationProperties;

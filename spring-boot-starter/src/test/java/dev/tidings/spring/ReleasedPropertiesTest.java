@@ -3,7 +3,7 @@ package dev.tidings.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.tidings.testkit.internal.compatibility.Surface;
+import dev.tidings.fixtures.Surface;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

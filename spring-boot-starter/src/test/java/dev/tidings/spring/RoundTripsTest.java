@@ -1,14 +1,14 @@
 package dev.tidings.spring;
 
-import static dev.tidings.testkit.internal.network.RoundTrips.fewest;
-import static dev.tidings.testkit.internal.network.RoundTrips.fewestHere;
+import static dev.tidings.fixtures.RoundTrips.fewest;
+import static dev.tidings.fixtures.RoundTrips.fewestHere;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Publisher;
+import dev.tidings.fixtures.RoundTrips;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
-import dev.tidings.testkit.internal.network.RoundTrips;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;

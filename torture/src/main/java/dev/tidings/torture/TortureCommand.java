@@ -1,6 +1,6 @@
 package dev.tidings.torture;
 
-import dev.tidings.testkit.internal.compatibility.PreviousRelease;
+import dev.tidings.fixtures.PreviousRelease;
 import dev.tidings.torture.bank.Bank;
 import dev.tidings.torture.bug.SeededBugs;
 import dev.tidings.torture.change.ChangeTorture;

@@ -1,7 +1,7 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Place;
-import dev.tidings.testkit.internal.compatibility.PreviousRelease;
+import dev.tidings.fixtures.PreviousRelease;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

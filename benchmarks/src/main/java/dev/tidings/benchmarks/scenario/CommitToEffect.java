@@ -14,7 +14,7 @@ import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.Service;
-import dev.tidings.testkit.internal.compatibility.PreviousRelease;
+import dev.tidings.fixtures.PreviousRelease;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

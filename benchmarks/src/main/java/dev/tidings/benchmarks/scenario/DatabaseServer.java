@@ -2,7 +2,7 @@ package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

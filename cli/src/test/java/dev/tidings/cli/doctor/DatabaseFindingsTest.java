@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.cli.Parts;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;

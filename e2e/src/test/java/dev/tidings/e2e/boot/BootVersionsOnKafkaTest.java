@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.e2e.upgrade.Tools;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

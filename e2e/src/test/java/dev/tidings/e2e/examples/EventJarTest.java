@@ -7,7 +7,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.e2e.upgrade.Tools;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
 import java.nio.file.Path;

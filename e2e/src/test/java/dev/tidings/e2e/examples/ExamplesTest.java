@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.e2e.upgrade.Tools;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.tidings.Tidings;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

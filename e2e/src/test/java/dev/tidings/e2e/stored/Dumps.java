@@ -3,7 +3,7 @@ package dev.tidings.e2e.stored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

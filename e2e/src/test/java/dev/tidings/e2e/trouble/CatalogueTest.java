@@ -2,8 +2,8 @@ package dev.tidings.e2e.trouble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.GeneratedTable;
 import dev.tidings.internal.trouble.TroubleKind;
-import dev.tidings.testkit.internal.docs.GeneratedTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Locale;

@@ -3,10 +3,10 @@ package dev.tidings.operations.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.Service;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.testkit.internal.process.SharedPrograms;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;

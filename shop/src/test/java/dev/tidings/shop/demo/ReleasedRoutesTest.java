@@ -2,7 +2,7 @@ package dev.tidings.shop.demo;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.testkit.internal.compatibility.Surface;
+import dev.tidings.fixtures.Surface;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

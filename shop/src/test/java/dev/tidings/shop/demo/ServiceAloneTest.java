@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.embedded.EmbeddedBroker;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.shop.email.EmailService;
 import dev.tidings.shop.service.ServiceStartException;
 import dev.tidings.shop.service.ShopService;
 import dev.tidings.shop.user.UserService;
-import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.net.URI;
 import java.nio.file.Path;

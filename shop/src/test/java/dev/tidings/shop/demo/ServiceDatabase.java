@@ -1,7 +1,7 @@
 package dev.tidings.shop.demo;
 
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.springframework.boot.SpringApplication;

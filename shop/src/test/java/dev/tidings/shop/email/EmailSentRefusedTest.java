@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
-import dev.tidings.testkit.internal.process.SharedPrograms;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

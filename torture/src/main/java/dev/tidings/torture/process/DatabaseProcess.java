@@ -3,7 +3,7 @@ package dev.tidings.torture.process;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.testkit.internal.process.SharedPrograms;
+import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -66,7 +66,7 @@ public final class PortCalls implements InvocationHandler {
         }
     }
 
-    static <T> T of(Class<T> type, T delegate, SimulatedProcess process, Mishaps mishaps) {
+    public static <T> T of(Class<T> type, T delegate, SimulatedProcess process, Mishaps mishaps) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, new PortCalls(process, mishaps, delegate)));
     }

@@ -40,7 +40,7 @@ public final class ReferenceFormat implements MessageFormat {
     }
 
     /** Returns the encoded message with this id. */
-    Message<?> named(@Nullable String id) {
+    public Message<?> named(@Nullable String id) {
         return requireNonNull(messages.get(requireNonNull(id, "id")), id);
     }
 
@@ -62,7 +62,7 @@ public final class ReferenceFormat implements MessageFormat {
     }
 
     /** Returns the record that {@link #encodeData} has encoded. */
-    Record data(String text) {
+    public Record data(String text) {
         return requireNonNull(data.get(text), text);
     }
 

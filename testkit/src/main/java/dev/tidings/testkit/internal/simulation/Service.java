@@ -95,7 +95,7 @@ public final class Service {
         return process != null && process.isAlive();
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return process != null && process.isPaused();
     }
 
@@ -104,7 +104,7 @@ public final class Service {
     }
 
     /** Closes Tidings normally, and then ends the process. */
-    void close() {
+    public void close() {
         var closing = tidings;
         var ending = process;
         if (closing == null || ending == null || !ending.isAlive()) return;

@@ -143,7 +143,7 @@ public final class SimulatedStore extends ForwardingStore {
     }
 
     /** Returns an object that is the same for all views of one transaction. */
-    static Object transactionOf(Connection connection) throws SQLException {
+    public static Object transactionOf(Connection connection) throws SQLException {
         return of(connection);
     }
 

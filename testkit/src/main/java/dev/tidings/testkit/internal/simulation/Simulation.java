@@ -39,7 +39,7 @@ public final class Simulation implements InstantSource {
     private record Step(SimulatedProcess process, Runnable run) {}
 
     /** An action at a simulated time. */
-    static final class Timer implements Comparable<Timer> {
+    public static final class Timer implements Comparable<Timer> {
 
         private final long at;
         private final long number;
@@ -67,7 +67,7 @@ public final class Simulation implements InstantSource {
     }
 
     /** Returns the nanoseconds since the start. */
-    long now() {
+    public long now() {
         return now;
     }
 
@@ -76,7 +76,7 @@ public final class Simulation implements InstantSource {
         return BEGIN.plusNanos(now);
     }
 
-    long steps() {
+    public long steps() {
         return steps;
     }
 
@@ -104,7 +104,7 @@ public final class Simulation implements InstantSource {
     }
 
     /** Makes {@link #run} fail with this cause. */
-    void fail(Throwable cause) {
+    public void fail(Throwable cause) {
         if (failure == null) failure = cause;
     }
 

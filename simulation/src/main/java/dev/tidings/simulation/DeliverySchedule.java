@@ -1,0 +1,381 @@
+package dev.tidings.simulation;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toCollection;
+
+import dev.tidings.Backoff;
+import dev.tidings.Message;
+import dev.tidings.RelaySettings;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.TidingsException;
+import dev.tidings.Transaction;
+import dev.tidings.deadletter.DeadLetter;
+import dev.tidings.deadletter.ReplayPace;
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.spi.store.Lane;
+import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.spi.store.Store;
+import dev.tidings.testkit.internal.simulation.ReferenceFormat;
+import dev.tidings.testkit.internal.simulation.Service;
+import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.Wiring;
+import dev.tidings.testkit.memory.InMemoryBroker;
+import dev.tidings.testkit.memory.InMemoryStore;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A simulated run of up to two publishing and three consuming instances under mishaps. The ledger judges the result
+ * when all work is done. The seed determines everything.
+ */
+final class DeliverySchedule {
+
+    private static final Duration LONGEST_CHAOS = Duration.ofSeconds(20);
+    private static final Duration LONGEST_CALM = Duration.ofMinutes(20);
+    /** The backoff is at most 2 s, and a person helps after 20 s. */
+    private static final Duration LONGEST_BETWEEN_TRIES = Duration.ofSeconds(25);
+
+    private static final int MOST_STEPS = 400_000;
+    private static final int MOST_REPLAYS = 20;
+    private static final int MOST_TRIES = 300;
+
+    /** The attempts of the backoff, and a margin for deaths that do not count, such as the first one. */
+    private static final int MOST_DEATHS = 6;
+    /** Polls rarely, because each poll costs the simulation as much as a message. */
+    private static final RelaySettings RELAY =
+            RelaySettings.DEFAULT.poll(Duration.ofMillis(200), Duration.ofSeconds(3));
+
+    private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(200))
+            .max(Duration.ofSeconds(2))
+            .attempts(4);
+
+    private final long seed;
+    private final Wiring wiring;
+    private final SchedulePlan plan;
+    private final BatchPlan batches;
+    private final Simulation simulation;
+    private final Chances chances;
+    private final InMemoryBroker broker = InMemoryBroker.create();
+    private final Failovers failovers;
+    private final ReplicatedStore storeA;
+    private final ReplicatedStore storeB;
+    private final Set<Received> lostEffects = new HashSet<>();
+    private final Ledger ledger = new Ledger();
+    private final List<Service> services = new ArrayList<>();
+    private final Map<String, Integer> tries = new HashMap<>();
+    private final Map<String, Long> triedAt = new HashMap<>();
+    private final Map<String, Integer> deaths = new HashMap<>();
+    private final int[] published;
+    private final boolean[] publishing;
+    private boolean healed;
+
+    private record Received(String queue, String id) {}
+
+    DeliverySchedule(long seed) {
+        this(seed, Wiring.SOUND);
+    }
+
+    DeliverySchedule(long seed, Wiring wiring) {
+        this(seed, wiring, Failovers.NONE);
+    }
+
+    DeliverySchedule(long seed, Wiring wiring, Failovers failovers) {
+        this.failovers = failovers;
+        this.seed = seed;
+        this.wiring = wiring;
+        var lots = new SplittableRandom(~seed);
+        this.plan = SchedulePlan.drawn(lots);
+        this.batches = BatchPlan.drawn(lots);
+        this.simulation = new Simulation(seed);
+        this.published = new int[plan.publishing()];
+        this.publishing = new boolean[plan.publishing()];
+        this.chances = new Chances(plan.crash(), plan.outage(), plan.pause());
+        var random = Failovers.random(seed);
+        int ofA = failovers == Failovers.NONE ? 0 : random.nextInt(Failovers.MOST + 1);
+        int ofB = failovers == Failovers.NONE ? 0 : random.nextInt(ofA == 0 ? 1 : 0, Failovers.MOST + 1);
+        this.storeA = new ReplicatedStore(simulation, ofA, random.split(), wiring, (former, promoted) -> {});
+        this.storeB = new ReplicatedStore(simulation, ofB, random.split(), wiring, this::excuseLostMessages);
+    }
+
+    ScheduleResult run() {
+        try {
+            runUntilQuiet();
+            if (ledger.violation() == null) judge();
+        } catch (RuntimeException | SQLException e) {
+            ledger.violated(e + " because of " + e.getCause());
+        }
+        services.forEach(Service::kill);
+        return new ScheduleResult(
+                seed,
+                Optional.ofNullable(ledger.violation()),
+                simulation.steps(),
+                chances.crashes(),
+                chances.mishaps(),
+                ledger.happened());
+    }
+
+    private void runUntilQuiet() throws SQLException {
+        var format = new ReferenceFormat();
+        var mishaps = storeA.besides(storeB.besides(chances));
+        var world = new Service.World(
+                simulation, broker, format, mishaps, plan.network(), wiring, messages -> note(messages, format));
+        for (int i = 0; i < plan.consuming(); i++)
+            services.add(new Service(world, "b" + i, storeB, (builder, process) -> consume(builder, process)));
+        // A later subscriber would miss earlier messages.
+        services.getFirst().start();
+        simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CHAOS);
+        services.subList(1, plan.consuming()).forEach(Service::start);
+        for (int i = 0; i < plan.publishing(); i++) {
+            var service = new Service(world, "a" + i, storeA, publishing(i));
+            services.add(service);
+            service.start();
+        }
+        disrupt();
+        simulation.run(() -> isOver() || services.stream().noneMatch(Service::isAlive), MOST_STEPS, LONGEST_CHAOS);
+        calm();
+    }
+
+    private boolean isSubscribed() {
+        if (!services.getFirst().isAlive()) services.getFirst().start();
+        return plan.queues().stream().allMatch(broker::isDeclared);
+    }
+
+    private void disrupt() {
+        var random = simulation.random();
+        for (int i = 0; i < plan.disruptions(); i++)
+            simulation.after(Duration.ofMillis(random.nextInt(5_000)), broker::dropConnections);
+        for (var service : services)
+            if (random.nextDouble() < plan.closing())
+                simulation.after(Duration.ofMillis(random.nextInt(3_000)), service::close);
+        supervise();
+    }
+
+    /** Restarts dead instances after a while. */
+    private void supervise() {
+        simulation.after(Duration.ofMillis(simulation.random().nextInt(100, 2_000)), () -> {
+            for (var service : services) if (!service.isAlive()) service.start();
+            supervise();
+        });
+    }
+
+    /** Ends all mishaps and replays dead letters, as a person would. */
+    private void calm() throws SQLException {
+        chances.end();
+        storeA.end();
+        storeB.end();
+        healed = true;
+        for (int replays = 0; !isOver(); replays++) {
+            boolean rests = simulation.run(() -> isOver() || hasDeadLetters(), MOST_STEPS, LONGEST_CALM);
+            if (!rests || replays > MOST_REPLAYS) {
+                judge();
+                ledger.violated("the work does not end: " + left());
+                return;
+            }
+            replay();
+        }
+        // Unsettled messages come again and must not change anything.
+        broker.dropConnections();
+        simulation.run(() -> false, MOST_STEPS, Duration.ofSeconds(3));
+        // The only instance that can handle them may still be paused.
+        simulation.run(this::isOver, MOST_STEPS, LONGEST_CALM);
+        if (!isOver()) ledger.violated("redelivered messages left new work: " + left());
+    }
+
+    private boolean isOver() {
+        return ledger.violation() != null
+                || (IntStream.range(0, plan.publishing()).allMatch(this::hasPublished)
+                        && ledger.isComplete(plan.queues())
+                        && isEmpty());
+    }
+
+    private void judge() {
+        ledger.judge(
+                plan.queues(),
+                plan.queues().stream().filter(SchedulePlan.ORDERED::equals).toList());
+    }
+
+    private boolean hasPublished(int which) {
+        return published[which] >= failovers.work(plan.events()) && !publishing[which];
+    }
+
+    private boolean isEmpty() {
+        return waiting() == 0 && plan.queues().stream().allMatch(queue -> broker.waiting(queue) == 0);
+    }
+
+    private long waiting() {
+        var retries = storeB.primary().retries().status(UnhandledFilter.ALL);
+        return storeA.primary().outboxView().status().pending()
+                + storeB.primary().outboxView().status().pending()
+                + retries.waiting()
+                + retries.underWay()
+                + retries.behind();
+    }
+
+    private String left() throws SQLException {
+        return storeA.primary().outboxView().status() + ", "
+                + storeB.primary().outboxView().status() + ", "
+                + storeB.primary().retries().status(UnhandledFilter.ALL) + ", dead: "
+                + storeB.primary().deadLetters().groups(UnhandledFilter.ALL) + ", on the broker: "
+                + plan.queues().stream().map(broker::waiting).toList();
+    }
+
+    private boolean hasDeadLetters() {
+        return !storeB.primary().deadLetters().list(UnhandledFilter.ALL, 0, 1).isEmpty();
+    }
+
+    private void replay() throws SQLException {
+        for (var dead : storeB.primary().deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES)) {
+            if (plan.failsOnlyForWantOfOthers() && letsHandlersEnd())
+                ledger.violated(
+                        dead.message().queue() + " gave up " + dead.message().id() + " because of an outage");
+            if (letsHandlersEnd() && dead.failure().exception() == null)
+                ledger.violated(
+                        dead.message().queue() + " took " + dead.message().id() + " for a killer, but no process died");
+        }
+        try {
+            storeB.primary().deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** A failover cuts transactions, as an outage does. */
+    private boolean letsHandlersEnd() {
+        return plan.letsHandlersEnd() && storeB.server() == 0;
+    }
+
+    /** Excuses the messages that lost commits have handled or stored, except those that the new server has stored. */
+    private void excuseLostMessages(InMemoryStore former, InMemoryStore promoted) {
+        var lost = stored(former);
+        lost.addAll(lostEffects);
+        lost.removeAll(stored(promoted));
+        lost.forEach(each -> ledger.lost(each.queue(), each.id()));
+        lostEffects.clear();
+        // The new server has not counted the last deaths.
+        deaths.clear();
+    }
+
+    private static Set<Received> stored(InMemoryStore server) {
+        return Stream.concat(
+                        server.retries().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
+                                .map(WaitingMessage::message),
+                        server.deadLetters().list(UnhandledFilter.ALL, 0, MOST_TRIES).stream()
+                                .map(DeadLetter::message))
+                .map(message -> new Received(message.queue(), requireNonNull(message.id())))
+                .collect(toCollection(HashSet::new));
+    }
+
+    private Service.Application publishing(int which) {
+        return new Service.Application() {
+            private @Nullable SimulatedProcess running;
+
+            @Override
+            public void configure(Tidings.Builder builder, SimulatedProcess process) {
+                running = process;
+                builder.types(Happened.class).relay(RELAY.batch(batches.rows()));
+            }
+
+            @Override
+            public Store adapt(Store store) {
+                return batches.storeOf(which, store);
+            }
+
+            @Override
+            public void run(Tidings tidings) {
+                publish(tidings, which, requireNonNull(running));
+            }
+        };
+    }
+
+    private void publish(Tidings tidings, int which, SimulatedProcess process) {
+        while (published[which] < failovers.work(plan.events())) {
+            failovers.rest(process);
+            batches.rest(process);
+            int number = published[which]++;
+            var event = new Happened(subject(which, number % plan.subjects()), number);
+            publishing[which] = true;
+            try {
+                tidings.inTransaction(tx -> tx.publish(event));
+            } catch (TidingsException e) {
+                // The ledger knows whether the transaction has committed.
+            }
+        }
+        publishing[which] = false;
+    }
+
+    private String subject(int which, int number) {
+        var name = "s" + which + "." + number;
+        if (!plan.oneLane()) return name;
+        var inLane = name;
+        for (int i = 0; Lane.of(inLane, "") != 0; i++) inLane = name + "-" + i;
+        return inLane;
+    }
+
+    private void consume(Tidings.Builder builder, SimulatedProcess process) {
+        builder.types(Handled.class).relay(RELAY);
+        for (var queue : plan.queues()) {
+            var subscription =
+                    Subscription.of(queue).concurrency(plan.concurrency()).retry(BACKOFF);
+            subscription = batches.takesLists() && plan.batch() > 1
+                    ? subscription.onBatch(
+                            Happened.class,
+                            (messages, tx) -> messages.forEach(each -> handle(queue, each, tx, process)))
+                    : subscription.on(Happened.class, (message, tx) -> handle(queue, message, tx, process));
+            if (plan.hasBreaker())
+                subscription = subscription.circuitBreaker(
+                        wiring.breaker(new SimulatedBreaker(simulation, process + " " + queue)));
+            if (queue.equals(SchedulePlan.ORDERED)) subscription = subscription.ordered();
+            builder.subscribe(subscription.batched(plan.batch()));
+        }
+    }
+
+    private void handle(String queue, Message<Happened> message, Transaction tx, SimulatedProcess process) {
+        int tried = tries.merge(queue + " " + message.id(), 1, Integer::sum);
+        if (tried > MOST_TRIES) ledger.violated(queue + " tried " + message.data() + " " + tried + " times");
+        var before = triedAt.put(queue + " " + message.id(), simulation.now());
+        if (before != null && letsHandlersEnd() && simulation.now() - before > LONGEST_BETWEEN_TRIES.toNanos())
+            ledger.violated(queue + " left " + message.data() + " waiting longer than its backoff");
+        tx.publish(new Handled(message.data().subject(), queue, message.id()));
+        if (healed) return;
+        if (simulation.now() < plan.away().toNanos()) throw new IllegalStateException("no answer");
+        double lot = new SplittableRandom(seed + message.id().hashCode() + queue.length()).nextDouble();
+        if (lot < plan.killers()) {
+            if (deaths.merge(queue + " " + message.id(), 1, Integer::sum) > MOST_DEATHS)
+                ledger.violated(queue + " dies repeatedly because of " + message.data());
+            chances.crashed();
+            process.die();
+        }
+        if (lot < plan.killers() + plan.broken()) throw new IllegalStateException("broken");
+        if (lot < plan.killers() + plan.broken() + plan.failing() && tried <= 2)
+            throw new IllegalStateException("not the first time");
+    }
+
+    private void note(List<PendingMessage> messages, ReferenceFormat format) {
+        for (var each : messages) {
+            var message = format.named(each.message().properties().messageId());
+            switch (message.data()) {
+                case Happened it -> {
+                    ledger.happened(new Ledger.Event(message.id(), it.subject(), it.number()));
+                    if (storeA.isLosing()) ledger.lost(message.id());
+                }
+                case Handled it when storeB.isLosing() -> lostEffects.add(new Received(it.queue(), it.cause()));
+                case Handled it -> ledger.handled(it.queue(), it.cause());
+                default -> throw new IllegalStateException("nobody publishes " + message);
+            }
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package dev.tidings.simulation;
+
+import dev.tidings.eventstore.Projections;
+import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.spi.store.DueWork;
+import dev.tidings.spi.store.EventLog;
+import dev.tidings.spi.store.Inbox;
+import dev.tidings.spi.store.Lane;
+import dev.tidings.spi.store.Lanes;
+import dev.tidings.spi.store.Outbox;
+import dev.tidings.spi.store.OutboxParts;
+import dev.tidings.spi.store.OutboxRecords;
+import dev.tidings.spi.store.OutboxView;
+import dev.tidings.spi.store.ProjectionLog;
+import dev.tidings.spi.store.ProjectionLog.Lease;
+import dev.tidings.spi.store.ProjectionLog.Owner;
+import dev.tidings.spi.store.ProjectionLog.Shard;
+import dev.tidings.spi.store.Recurrences;
+import dev.tidings.spi.store.Returns;
+import dev.tidings.spi.store.SagaStore;
+import dev.tidings.spi.store.SagaWaits;
+import dev.tidings.spi.store.Schedule;
+import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.Unhandled;
+import dev.tidings.spi.store.UnhandledMessages;
+import dev.tidings.testkit.ForwardingStore;
+import dev.tidings.testkit.contract.store.StoreFixture;
+import dev.tidings.testkit.internal.simulation.Wiring;
+import dev.tidings.testkit.memory.InMemoryStore;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ports that schedules use, on whichever server is the primary. They tell the engines of another server as the
+ * PostgreSQL store does (ADR 27). Other ports stay on the first server.
+ */
+final class ServerPorts extends ForwardingStore implements StoreFixture {
+
+    private static final List<Integer> ALL_LANES =
+            IntStream.range(0, Lane.COUNT).boxed().toList();
+
+    private final Servers servers;
+    private final Wiring wiring;
+    private final OutboxParts outbox;
+
+    /** The server on which each reader has built its position. */
+    private final Map<Object, Integer> known = new HashMap<>();
+
+    private record Reader(Shard shard, String owner) {}
+
+    /** The call as the servers answer it. */
+    private interface Real {
+        @Nullable
+        Object call() throws Throwable;
+    }
+
+    ServerPorts(Servers servers, Wiring wiring) {
+        super(servers.primary());
+        this.servers = servers;
+        this.wiring = wiring;
+        this.outbox = new OutboxParts(
+                port(Outbox.class, server -> server.outbox().outbox()),
+                port(Schedule.class, server -> server.outbox().schedule()),
+                port(Lanes.class, server -> server.outbox().lanes()),
+                port(OutboxRecords.class, server -> server.outbox().records()),
+                servers.primary().outbox().signal());
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private <T> T port(Class<T> type, Function<InMemoryStore, T> of) {
+        return proxy(type, (proxy, method, arguments) -> {
+            var call = type.getSimpleName() + "." + method.getName();
+            Real real = () -> servers.call(of, method, arguments);
+            try {
+                return arguments != null && wiring.checksServer(call) ? checked(call, arguments, real) : real.call();
+            } catch (SQLException e) {
+                if (method.getExceptionTypes().length > 0) throw e;
+                return DatabaseOutage.ask(() -> {
+                    throw e;
+                });
+            }
+        });
+    }
+
+    private @Nullable Object checked(String call, Object[] arguments, Real real) throws Throwable {
+        return switch (call) {
+            case "OutboxRecords.claim", "OutboxRecords.takeFloors" -> claimRows((String) arguments[0], real);
+            case "OutboxRecords.remove" -> isAnother(arguments[0]) ? Integer.valueOf(0) : real.call();
+            case "OutboxRecords.hold", "OutboxRecords.storeFloors" -> isAnother(arguments[0]) ? null : real.call();
+            case "ProjectionLog.claim" -> askFor(new Reader((Shard) arguments[0], ((Owner) arguments[1]).name()), real);
+            case "ProjectionLog.hold" -> {
+                var lease = (Lease) arguments[1];
+                yield askFor(new Reader(lease.shard(), lease.owner()), real);
+            }
+            default -> real.call();
+        };
+    }
+
+    /** On another server, the relay loses its lanes, so that it forgets its positions. */
+    private @Nullable Object claimRows(String owner, Real real) throws Throwable {
+        if (isAnother(owner)) outbox.lanes().release(owner, ALL_LANES);
+        arrive(owner);
+        return real.call();
+    }
+
+    /** PostgreSQL finds no row of a projection that it has not heard of, and reports no error. */
+    private @Nullable Object askFor(Reader reader, Real real) throws Throwable {
+        boolean isRegistered = servers.primary().projections().list().stream()
+                .anyMatch(each -> each.name().equals(reader.shard().projection()));
+        var answer = isRegistered ? real.call() : null;
+        arrive(reader);
+        return answer;
+    }
+
+    private boolean isAnother(Object reader) {
+        return known.getOrDefault(reader, servers.number()) != servers.number();
+    }
+
+    /** @throws SQLException once for each change of the server */
+    private void arrive(Object reader) throws SQLException {
+        boolean isAnother = isAnother(reader);
+        known.put(reader, servers.number());
+        if (isAnother) throw new SQLRecoverableException("the database is another server now", "08006");
+    }
+
+    @Override
+    public Store store() {
+        return this;
+    }
+
+    @Override
+    public DataSource dataSource() {
+        return proxy(DataSource.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("getConnection")) return servers.connect();
+            throw new UnsupportedOperationException("not simulated: " + method.getName());
+        });
+    }
+
+    @Override
+    public OutboxParts outbox() {
+        return outbox;
+    }
+
+    @Override
+    public OutboxView outboxView() {
+        return port(OutboxView.class, InMemoryStore::outboxView);
+    }
+
+    @Override
+    public Inbox inbox() {
+        return port(Inbox.class, InMemoryStore::inbox);
+    }
+
+    @Override
+    public Unhandled unhandled() {
+        return new Unhandled(
+                port(UnhandledMessages.class, server -> server.unhandled().messages()),
+                port(Returns.class, server -> server.unhandled().returns()));
+    }
+
+    @Override
+    public SagaStore sagaStore() {
+        return port(SagaStore.class, InMemoryStore::sagaStore);
+    }
+
+    @Override
+    public SagaWaits sagaWaits() {
+        return port(SagaWaits.class, InMemoryStore::sagaWaits);
+    }
+
+    @Override
+    public EventLog events() {
+        return port(EventLog.class, InMemoryStore::events);
+    }
+
+    @Override
+    public ProjectionLog projectionLog() {
+        return port(ProjectionLog.class, InMemoryStore::projectionLog);
+    }
+
+    @Override
+    public Projections projections() {
+        return port(Projections.class, InMemoryStore::projections);
+    }
+
+    @Override
+    public Recurrences recurrences() {
+        return port(Recurrences.class, InMemoryStore::recurrences);
+    }
+
+    @Override
+    public DueWork dueWork() {
+        return port(DueWork.class, InMemoryStore::dueWork);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.tidings.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.eventstore.Projection;
+import dev.tidings.testkit.internal.simulation.PortCalls.Call;
+import dev.tidings.testkit.internal.simulation.PortCalls.Mishaps;
+import dev.tidings.testkit.internal.simulation.ReferenceFormat;
+import dev.tidings.testkit.internal.simulation.Service;
+import dev.tidings.testkit.internal.simulation.SimulatedBroker;
+import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.Wiring;
+import dev.tidings.testkit.memory.InMemoryBroker;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Failovers at moments that random schedules rarely hit. */
+class AnotherServerTest {
+
+    private final Simulation simulation = new Simulation(1);
+    private final Servers servers = new Servers(simulation, 1);
+
+    private Service start(Mishaps mishaps, Service.Application application) {
+        var world = new Service.World(
+                simulation,
+                InMemoryBroker.create(),
+                new ReferenceFormat(),
+                mishaps,
+                SimulatedBroker.Network.PERFECT,
+                Wiring.SOUND,
+                messages -> {});
+        var service = new Service(world, "a", new ServerPorts(servers, Wiring.SOUND), application);
+        service.start();
+        return service;
+    }
+
+    @Test
+    void a_projection_works_if_its_registration_is_lost_before_its_first_claim() {
+        servers.lag();
+        var service = start(
+                new Mishaps() {
+                    @Override
+                    public void before(SimulatedProcess process, Call call) {
+                        if (servers.isLagging() && call.toString().equals("ProjectionLog.claim")) servers.promote();
+                    }
+                },
+                (builder, process) ->
+                        builder.types(Entry.class).project(Projection.named("p").on(Entry.class, (event, tx) -> {})));
+
+        boolean hasOwner = simulation.run(
+                () -> servers.number() == 1
+                        && servers.primary().projections().list().stream()
+                                .anyMatch(each -> each.shards().getFirst().owner() != null),
+                100_000,
+                Duration.ofMinutes(1));
+        service.kill();
+
+        assertThat(hasOwner).isTrue();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.tidings.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tidings.testkit.internal.simulation.PortCalls;
+import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.Simulation;
+import java.time.Duration;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SimulationTest {
+
+    /**
+     * The rarest bug shows in one of 2,000 schedules. Schedules differ between JVMs, because each JVM orders immutable
+     * sets and maps differently.
+     */
+    private static final int PATIENCE = 50_000;
+
+    @Test
+    void a_seed_determines_the_schedule() {
+        for (long seed = 1; seed <= 20; seed++)
+            assertThat(new DeliverySchedule(seed).run()).isEqualTo(new DeliverySchedule(seed).run());
+    }
+
+    @Test
+    void a_thread_that_never_waits_fails_the_simulation() {
+        var simulation = new Simulation(1);
+        var process = new SimulatedProcess(simulation, "a0", Duration.ZERO);
+        var port = PortCalls.of(Runnable.class, () -> {}, process, new Chances(0, 0, 0));
+        process.start("loop", () -> {
+            for (int i = 0; i < 1_000_000; i++) port.run();
+        });
+
+        assertThatThrownBy(() -> simulation.run(() -> false, 100, Duration.ofSeconds(1)))
+                .hasRootCauseMessage("a0 never waits; its last call is Runnable.run");
+    }
+
+    /** Rare schedules among ten million: an instance pauses with a handled message until all other work is done. */
+    @ParameterizedTest
+    @ValueSource(longs = {901_601_686, 911_173_708, 914_586_088})
+    void the_simulation_waits_for_a_paused_instance(long seed) {
+        assertThat(new DeliverySchedule(seed).run().violation()).isEmpty();
+    }
+
+    /** Rare schedules: a relay pauses past its lease just before it asks for a row again, and then stores its floors. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_001_632_021, 1_002_703_491, 1_103_230_697})
+    void a_relay_that_has_overslept_hides_no_row_from_the_next_owner(long seed) {
+        assertThat(new DeliverySchedule(seed).run().violation()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("release-planted")
+    void a_planted_bug_is_found(PlantedBug bug) {
+        var found = LongStream.range(0, PATIENCE)
+                .mapToObj(seed -> new DeliverySchedule(seed, bug).run())
+                .filter(result -> result.violation().isPresent())
+                .findFirst();
+
+        found.ifPresent(result -> System.out.println(
+                bug + ": schedule " + result.seed() + ": " + result.violation().get()));
+        assertThat(found).as("%s within %d schedules", bug, PATIENCE).isPresent();
+    }
+}

@@ -1,0 +1,162 @@
+package dev.tidings.simulation.engines;
+
+import static java.time.Duration.ofMillis;
+
+import dev.tidings.EventType;
+import dev.tidings.RelaySettings;
+import dev.tidings.Subscription;
+import dev.tidings.simulation.AlwaysSharing;
+import dev.tidings.simulation.engines.Stage.BellPressed;
+import dev.tidings.simulation.engines.Stage.Instance;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.PublishOutcome;
+import dev.tidings.testkit.ForwardingBroker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link Stage} with instances that publish and receive. The test controls the answers of the broker. */
+final class RelayStage {
+
+    @EventType("bell.repaired")
+    record Repaired(int time) {}
+
+    /** A message from an instance to the broker. */
+    record Sent(String instance, Object what, Duration at) {}
+
+    private final Stage stage = new Stage();
+    private final List<Sent> sent = new ArrayList<>();
+    private final List<BellPressed> received = new ArrayList<>();
+    private Function<Object, @Nullable PublishOutcome> answers = what -> null;
+    private Duration answersTake = Duration.ZERO;
+    private Duration publishingTakes = Duration.ZERO;
+
+    Stage stage() {
+        return stage;
+    }
+
+    List<Sent> sent() {
+        return sent;
+    }
+
+    List<BellPressed> received() {
+        return received;
+    }
+
+    /** @param answers returns null if the message must arrive */
+    void answers(Function<Object, @Nullable PublishOutcome> answers) {
+        this.answers = answers;
+    }
+
+    void answersTake(Duration time) {
+        answersTake = time;
+    }
+
+    /** Makes each publish take this time. */
+    void publishingTakes(Duration time) {
+        publishingTakes = time;
+    }
+
+    Sender start(String name) {
+        return start(name, Stage.RELAY);
+    }
+
+    Sender start(String name, RelaySettings relay) {
+        return new Sender(name, relay);
+    }
+
+    /** Starts an instance whose relay always shares the lanes. */
+    Sender startOfEarlierRelease(String name) {
+        stage.adaptStores(AlwaysSharing::in);
+        var sender = start(name);
+        stage.adaptStores(store -> store);
+        return sender;
+    }
+
+    /** Returns the number of committed messages that have not left. */
+    long pending() {
+        return stage.store().outboxView().status().pending();
+    }
+
+    /** Publishes messages with different subjects, and waits until all have left. */
+    void publish(Instance instance, int count) {
+        instance.transacts(tx -> {
+            for (int door = 0; door < count; door++) tx.publish(new BellPressed("door" + door, 1));
+        });
+        stage.passes(ofMillis(1));
+        stage.until(() -> pending() == 0);
+    }
+
+    /** Publishes messages one by one, so that none triggers another. */
+    void publishEach(Instance instance, int count) {
+        for (int door = 0; door < count; door++) {
+            var bell = new BellPressed("door" + door, 1);
+            int before = sent.size();
+            instance.transacts(tx -> tx.publish(bell));
+            stage.passes(ofMillis(1));
+            stage.until(() -> sent.size() > before);
+        }
+    }
+
+    int by(String instance) {
+        return (int)
+                sent.stream().filter(each -> each.instance().equals(instance)).count();
+    }
+
+    /** An instance with its connection to the broker. */
+    final class Sender extends ForwardingBroker {
+
+        private final String name;
+        private final Instance instance;
+        private boolean cutOff;
+
+        private Sender(String name, RelaySettings relay) {
+            super(stage.broker().connect());
+            this.name = name;
+            this.instance = stage.start(
+                    name,
+                    started -> Subscription.of(Stage.QUEUE)
+                            .on(BellPressed.class, (message, tx) -> received.add(message.data())),
+                    builder -> builder.broker(this).relay(relay).types(BellPressed.class, Repaired.class));
+        }
+
+        Instance instance() {
+            return instance;
+        }
+
+        private void waitsToPublish() {
+            try {
+                instance.waits(publishingTakes);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        void cutOff(boolean cutOff) {
+            this.cutOff = cutOff;
+        }
+
+        @Override
+        public boolean takesMessages() {
+            return !cutOff && super.takesMessages();
+        }
+
+        @Override
+        public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+            if (publishingTakes.isPositive()) waitsToPublish();
+            sent.add(new Sent(name, stage.data(message), stage.now()));
+            var instead = answers.apply(stage.data(message));
+            var outcome = instead != null
+                    ? instead
+                    : super.publish(message).toCompletableFuture().join();
+            if (answersTake.isZero()) return CompletableFuture.completedStage(outcome);
+            var late = new CompletableFuture<PublishOutcome>();
+            stage.simulation().after(answersTake, () -> late.complete(outcome));
+            return late;
+        }
+    }
+}

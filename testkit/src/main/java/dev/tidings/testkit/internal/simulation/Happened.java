@@ -1,8 +1,0 @@
-package dev.tidings.testkit.internal.simulation;
-
-import dev.tidings.EventType;
-import dev.tidings.Subject;
-
-/** The event of a simulated service. */
-@EventType("simulation.happened")
-record Happened(@Subject String subject, int number) {}
