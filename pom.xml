@@ -17,31 +17,31 @@
   </licenses>
 
   <modules>
-    <module>bom</module>
-    <module>core</module>
-    <module>json</module>
-    <module>testkit</module>
-    <module>fixtures</module>
-    <module>simulation</module>
-    <module>rabbitmq</module>
-    <module>postgres</module>
-    <module>kafka-server</module>
-    <module>kafka</module>
-    <module>resilience4j</module>
-    <module>micrometer</module>
-    <module>opentelemetry</module>
-    <module>embedded</module>
-    <module>contracts</module>
-    <module>operations</module>
-    <module>console</module>
-    <module>cli</module>
-    <module>spring-boot-starter</module>
-    <module>spring-boot-test</module>
+    <module>library/bom</module>
+    <module>library/core</module>
+    <module>library/contracts</module>
+    <module>library/testkit</module>
+    <module>library/embedded</module>
+    <module>adapters/json</module>
+    <module>adapters/postgres</module>
+    <module>adapters/rabbitmq</module>
+    <module>adapters/kafka</module>
+    <module>adapters/micrometer</module>
+    <module>adapters/opentelemetry</module>
+    <module>adapters/resilience4j</module>
+    <module>spring/spring-boot-starter</module>
+    <module>spring/spring-boot-test</module>
+    <module>operator/operations</module>
+    <module>operator/console</module>
+    <module>operator/cli</module>
     <module>shop</module>
-    <module>torture</module>
-    <module>e2e</module>
-    <module>benchmarks</module>
-    <module>maven-extension</module>
+    <module>development/fixtures</module>
+    <module>development/kafka-server</module>
+    <module>development/simulation</module>
+    <module>development/torture</module>
+    <module>development/e2e</module>
+    <module>development/benchmarks</module>
+    <module>development/maven-extension</module>
   </modules>
 
   <properties>
