@@ -4,10 +4,10 @@ FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 \
-    mvn -B -q -pl cli,shop -am verify -Dmaven.test.skip=true -Dcyclonedx.skip=true
+    mvn -B -q -pl operator/cli,shop -am verify -Dmaven.test.skip=true -Dcyclonedx.skip=true
 # Only the demo needs the programs of the embedded PostgreSQL, which take 100 MB.
 RUN mkdir -p image/tool image/shop \
-    && tar -xzf cli/target/dist/tidings-cli-*-bin.tar.gz --strip-components=1 -C image/tool \
+    && tar -xzf operator/cli/target/dist/tidings-cli-*-bin.tar.gz --strip-components=1 -C image/tool \
     && cp shop/target/tidings-shop-*.jar shop/target/lib/*.jar LICENSE image/shop \
     && rm image/shop/embedded-postgres-binaries-*.jar \
     && chmod -R a+rX image

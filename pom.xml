@@ -520,7 +520,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <outputDirectory>${maven.multiModuleProjectDirectory}/site/target</outputDirectory>
-              <skippedModules>tidings-console,tidings-operations</skippedModules>
+              <skippedModules>tidings-console,tidings-operations,tidings-fixtures,tidings-kafka-server</skippedModules>
               <doctitle>Tidings API</doctitle>
               <windowtitle>Tidings API</windowtitle>
               <header><![CDATA[<a href="{@docRoot}/../index.html" style="color: #fff">Manual</a>]]></header>

@@ -30,7 +30,7 @@ run_checks() {
         [ -z "${CI:-}" ] || fail "ShellCheck is missing: put shellcheck on the PATH."
         left_out=$'Left out: the shell scripts. To check them, put shellcheck on the PATH.\n'
     fi
-    rm -rf "$ROOT"/*/target/check "$log"
+    rm -rf "$ROOT"/{*,*/*}/target/check "$log"
     progress "checking on JDK $JAVA_MAJOR. Full log: $log"
     logged_maven "$log" -T 1C -Pcheck --fail-at-end test-compile "$@" || code=$?
     printf '\n%s' "$left_out"

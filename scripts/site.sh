@@ -24,7 +24,7 @@ build_site() {
     say "building the Javadoc …"
     # The plug-in skips its work if it finds the record of an earlier run.
     rm -rf target "$ROOT"/target/maven-javadoc-plugin-stale-data.txt
-    quick_maven javadoc -Psite -pl "$LIBRARIES" -am package javadoc:aggregate
+    quick_maven javadoc -Psite -pl "$(paths_of "$LIBRARIES")" -am package javadoc:aggregate
     say "building the pages …"
     [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --ignore-scripts --no-audit --no-fund
     npm run --silent check

@@ -69,13 +69,21 @@ count_tests() {
 
 # Arguments: the log, and Maven's options. Maven runs in the background, so that this shell can pass on signals at once.
 logged_maven() {
-    local log=$1 pipe code=0 maven=
+    local log=$1 pipe code=0 maven='' arguments=() argument before=
     shift
+    # A module needs no folder before its name.
+    for argument; do
+        case $before:$argument in
+        -pl:* | --projects:*) argument=$(paths_of "$argument") ;;
+        *:-pl=* | *:--projects=*) argument=--projects=$(paths_of "${argument#*=}") ;;
+        esac
+        arguments+=("$argument") before=$argument
+    done
     pipe=$(mktemp -d "${TMPDIR:-/tmp}/tidings.XXXXXX")/output
     mkfifo "$pipe" || return
     tee -a "$log" <"$pipe" | show_progress &
     trap 'kill -TERM "$maven" 2>/dev/null || true' INT TERM
-    mvn -B -f "$ROOT/pom.xml" "$@" >"$pipe" 2>&1 &
+    mvn -B -f "$ROOT/pom.xml" "${arguments[@]}" >"$pipe" 2>&1 &
     maven=$!
     while wait "$maven" || code=$?; kill -0 "$maven" 2>/dev/null; do code=0; done
     wait
@@ -151,7 +159,7 @@ provide_servers() {
 
 # Arguments: the log, and Maven's options.
 package_and_test() {
-    local log=$1 extension=$ROOT/maven-extension class=dev/tidings/maven/SideBySide
+    local log=$1 extension=$ROOT/development/maven-extension class=dev/tidings/maven/SideBySide
     shift
     progress "compiling on JDK $JAVA_MAJOR. Full log: $log"
     # All modules would wait a minute for the list of dependencies (SBOM).

@@ -79,3 +79,17 @@ find_maven() {
         export MAVEN_OPTS="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
     fi
 }
+
+# Prints a list of modules with their folders: "core,!cli" becomes "library/core,!operator/cli".
+paths_of() {
+    local names name bare pom paths=
+    IFS=, read -r -a names <<<"$1"
+    for name in ${names[@]+"${names[@]}"}; do
+        bare=${name#[-+!]}
+        for pom in "$ROOT"/{library,adapters,spring,operator,development}/"$bare"/pom.xml; do
+            if [ -f "$pom" ]; then pom=${pom#"$ROOT"/} && name=${name%"$bare"}${pom%/pom.xml}; fi
+        done
+        paths+=${paths:+,}$name
+    done
+    printf '%s' "$paths"
+}

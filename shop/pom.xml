@@ -14,7 +14,7 @@
   <properties>
     <!-- Tests use the tool's classes. The manifest of its jar would add a second tidings-postgres, which Flyway refuses. -->
     <maven.test.dependency.excludes>dev.tidings:tidings-cli</maven.test.dependency.excludes>
-    <maven.test.additionalClasspath>${project.basedir}/../cli/target/classes</maven.test.additionalClasspath>
+    <maven.test.additionalClasspath>${project.basedir}/../operator/cli/target/classes</maven.test.additionalClasspath>
     <!-- The testkit's simulation needs these. -->
     <tests.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</tests.jvm>
     <springdoc.version>3.1.1</springdoc.version>

@@ -143,10 +143,10 @@
             <artifactId>pitest-maven</artifactId>
             <configuration>
               <additionalClasspathElements>
-                <element>${project.basedir}/../core/target/test-classes</element>
-                <element>${project.basedir}/../testkit/target/test-classes</element>
-                <element>${project.basedir}/../simulation/target/classes</element>
-                <element>${project.basedir}/../simulation/target/test-classes</element>
+                <element>${project.basedir}/../../library/core/target/test-classes</element>
+                <element>${project.basedir}/../../library/testkit/target/test-classes</element>
+                <element>${project.basedir}/../../development/simulation/target/classes</element>
+                <element>${project.basedir}/../../development/simulation/target/test-classes</element>
               </additionalClasspathElements>
             </configuration>
           </plugin>

@@ -52,7 +52,7 @@ function stage(file: string, seen: Set<string>): string {
 export function stagePages() {
   rmSync(PAGES, { recursive: true, force: true })
   cpSync(JAVADOC, join(PAGES, 'public/api'), { recursive: true })
-  cpSync(join(ROOT, 'console/src/main/resources/dev/tidings/console/assets/icon.svg'), join(PAGES, 'public/icon.svg'))
+  cpSync(join(ROOT, 'operator/console/src/main/resources/dev/tidings/console/assets/icon.svg'), join(PAGES, 'public/icon.svg'))
   stage(FRONT_PAGE, new Set())
 }
 

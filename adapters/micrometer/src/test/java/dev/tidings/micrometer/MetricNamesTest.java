@@ -1,5 +1,6 @@
 package dev.tidings.micrometer;
 
+import static dev.tidings.fixtures.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,8 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Documentation, alerts and dashboards name existing metrics. */
 class MetricNamesTest {
-
-    private static final Path ROOT = Path.of("..");
 
     private static List<String> metrics() {
         return Arrays.stream(MetricNames.class.getDeclaredFields())

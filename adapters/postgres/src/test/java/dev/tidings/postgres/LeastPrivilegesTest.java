@@ -13,6 +13,7 @@ import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;
@@ -285,7 +286,7 @@ class LeastPrivilegesTest implements StoreContract {
 
     /** Returns the script of the documentation page. */
     private static String grants(String schema) throws IOException {
-        var page = Files.readString(Path.of("..", "docs", "operations", "least-privileges.md"));
+        var page = Files.readString(Checkout.file("docs", "operations", "least-privileges.md"));
         int begin = page.indexOf("```sql\n") + 7;
         return page.substring(begin, page.indexOf("```", begin))
                 .replace("schema tidings", "schema " + schema)

@@ -2,6 +2,7 @@ package dev.tidings.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +40,7 @@ class SchemaReferenceTest {
         stale.removeIf(name -> current.getOrDefault(name, "").equals(committed.get(name)));
 
         assertThat(stale)
-                .as("stale files. Write them: rm -r postgres/schema && cp -R postgres/target/schema postgres")
+                .as("stale files. Write them: rm -r adapters/postgres/schema && cp -R adapters/postgres/target/schema adapters/postgres")
                 .isEmpty();
     }
 
@@ -69,7 +70,7 @@ class SchemaReferenceTest {
 
     @Test
     void the_page_for_administrators_names_each_table_once() throws Exception {
-        var page = Files.readString(Path.of("..", "docs", "reference", "tables.md"));
+        var page = Files.readString(Checkout.file("docs", "reference", "tables.md"));
         var named = Pattern.compile("(?m)^\\| `([^|]+)` \\|")
                 .matcher(page)
                 .results()

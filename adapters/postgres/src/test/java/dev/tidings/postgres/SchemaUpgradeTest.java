@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.StoreException;
 import dev.tidings.UnavailableException;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.spi.store.KeptProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class SchemaUpgradeTest {
     @BeforeEach
     void restore() throws Exception {
         world.execute("drop schema {schema} cascade");
-        world.execute(Files.readString(Path.of("..", "compatibility", "5072611", "store.sql"))
+        world.execute(Files.readString(Checkout.file("compatibility", "5072611", "store.sql"))
                 .replaceAll("(?<=[ '])(tidings|public)(?=[.;'])", "{schema}"));
         world.leaveConnections(); // a dump changes the settings of its session
     }

@@ -1,5 +1,6 @@
 package dev.tidings.e2e;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ final class ApiTypes {
 
     /** Returns the libraries in the BOM. The tool is no library: programs depend on its command line. */
     static List<String> modules() throws IOException {
-        return ARTIFACT.matcher(Files.readString(Path.of("..", "bom", "pom.xml")))
+        return ARTIFACT.matcher(Files.readString(Checkout.module("bom").resolve("pom.xml")))
                 .results()
                 .map(artifact -> artifact.group(1))
                 .filter(module ->
@@ -26,7 +27,7 @@ final class ApiTypes {
     }
 
     static List<Class<?>> of(String module) throws IOException {
-        return in(Path.of("..", module, "target", "classes"), ApiTypes.class.getClassLoader());
+        return in(Checkout.module(module).resolve("target/classes"), ApiTypes.class.getClassLoader());
     }
 
     /** Returns the types below a directory of class files, ordered by name. */

@@ -1,7 +1,9 @@
 package dev.tidings.e2e;
 
+import static dev.tidings.fixtures.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.KeyedQueueContract;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;
@@ -33,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class DocumentationTest {
 
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path UPDATED = Path.of("target", "documentation").toAbsolutePath();
     private static final Pattern BLOCK = Pattern.compile("(?:<!-- snippet: (\\S+) -->\\n)?```java\\n");
     private static final Pattern CASE = Pattern.compile("\\| `(\\w+)` \\|$", Pattern.MULTILINE);
@@ -67,7 +68,7 @@ class DocumentationTest {
             Files.writeString(file, updated);
         }
         assertThat(outdated)
-                .as("pages with outdated code; update them: cp -r e2e/target/documentation/. .")
+                .as("pages with outdated code; update them: cp -r development/e2e/target/documentation/. .")
                 .isEmpty();
     }
 
@@ -92,7 +93,7 @@ class DocumentationTest {
     private static Set<String> logLines() throws IOException {
         var lines = new TreeSet<String>();
         for (var module : List.of("core", "rabbitmq"))
-            for (var source : files(ROOT.resolve(module).resolve("src/main/java"), ".java")) {
+            for (var source : files(Checkout.module(module).resolve("src/main/java"), ".java")) {
                 var code = Files.readString(source).replaceAll("\"\\s*\\+\\s*\"", "");
                 for (var call : matches(LOG_CALL, code))
                     lines.add(call.group(1).toUpperCase(Locale.ROOT) + " "
@@ -148,15 +149,14 @@ class DocumentationTest {
     /** As {@code Class.method}. Reads the sources, because the tests of other modules are not on the class path. */
     private static Set<String> testNames() throws IOException {
         var names = new HashSet<String>();
-        try (var modules = Files.list(ROOT)) {
-            var directories = modules.map(module -> module.resolve("src")).filter(Files::isDirectory);
-            for (var directory : directories.toList())
-                for (var source : files(directory, ".java")) {
-                    var type = source.getFileName().toString().replace(".java", "");
-                    var code = Files.readString(source);
-                    for (var method : matches(TEST_METHOD, code))
-                        if (runsInCi(code, method)) names.add(type + "." + method.group(1));
-                }
+        for (var module : Checkout.modules()) {
+            if (!Files.isDirectory(module.resolve("src"))) continue;
+            for (var source : files(module.resolve("src"), ".java")) {
+                var type = source.getFileName().toString().replace(".java", "");
+                var code = Files.readString(source);
+                for (var method : matches(TEST_METHOD, code))
+                    if (runsInCi(code, method)) names.add(type + "." + method.group(1));
+            }
         }
         return names;
     }
@@ -170,10 +170,10 @@ class DocumentationTest {
     private static Snippets snippets() throws IOException {
         var snippets = new Snippets();
         for (var place : List.of(
-                "e2e/src/test",
-                "testkit/src/test",
-                "spring-boot-starter/src/test",
-                "spring-boot-test/src/test",
+                "development/e2e/src/test",
+                "library/testkit/src/test",
+                "spring/spring-boot-starter/src/test",
+                "spring/spring-boot-test/src/test",
                 "shop/src/test",
                 "shop/src/main"))
             for (var source : files(ROOT.resolve(place).resolve("java"), ".java"))

@@ -1,5 +1,6 @@
 package dev.tidings.e2e;
 
+import static dev.tidings.fixtures.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.tree.ClassTree;
@@ -23,11 +24,9 @@ import org.junit.jupiter.api.Test;
 /** Each public type of the library says in its Javadoc what it is. */
 class JavadocSummaryTest {
 
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-
     /** Directories without a Java API. */
     private static final Set<String> PROGRAMS =
-            Set.of("benchmarks", "cli", "compatibility", "console", "operations", "shop", "torture");
+            Set.of("compatibility", "development", "operator", "shop");
 
     @Test
     void every_public_type_has_a_summary() throws IOException {

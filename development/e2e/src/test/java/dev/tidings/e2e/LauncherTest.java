@@ -2,6 +2,7 @@ package dev.tidings.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.simulation.SimulateCommand;
 import dev.tidings.torture.TortureCommand;
 import dev.tidings.torture.fault.Faults;
@@ -26,13 +27,13 @@ class LauncherTest {
 
     @Test
     void each_main_class_is_in_the_named_module() throws IOException {
-        var started = START.matcher(Files.readString(Path.of("..", "tidings")))
+        var started = START.matcher(Files.readString(Checkout.file("tidings")))
                 .results()
                 .toList();
 
         assertThat(started).hasSize(6).allSatisfy(start -> {
             var file = start.group(2).replace('.', '/') + ".java";
-            assertThat(Path.of("..", start.group(1), "src", "main", "java", file))
+            assertThat(Checkout.module(start.group(1)).resolve("src/main/java/" + file))
                     .exists();
         });
     }

@@ -1,5 +1,6 @@
 package dev.tidings.e2e;
 
+import static dev.tidings.fixtures.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -19,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Links in pages, and pages that code, error messages and alerts name. */
 class LinksTest {
 
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern NO_SOURCE =
             Pattern.compile("\\.(git|tidings|gradle)|target|build|node_modules|.*-results");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");

@@ -2,6 +2,7 @@ package dev.tidings.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
@@ -34,12 +35,12 @@ class PublicApiFileTest {
         var api = api(module);
 
         assertThat(api).as("no signature mentions an internal type").noneMatch(line -> line.contains(INTERNAL));
-        var file = Path.of("..", module, "api.txt");
+        var file = Checkout.module(module).resolve("api.txt");
         var now = Path.of("target", "api", module + ".txt");
         Files.createDirectories(now.getParent());
         Files.write(now, api);
         assertThat(Files.exists(file) ? Files.readAllLines(file) : List.of())
-                .as("The public API of %s has changed. If you want that: cp e2e/%s %s/api.txt", module, now, module)
+                .as("The public API of %s has changed. If you want that: cp %s %s", module, now.toAbsolutePath(), file)
                 .containsExactlyElementsOf(api);
     }
 

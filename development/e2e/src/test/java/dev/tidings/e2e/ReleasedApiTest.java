@@ -2,6 +2,7 @@ package dev.tidings.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class ReleasedApiTest {
     }
 
     static List<Path> releasedModules() throws IOException {
-        try (var files = Files.walk(Path.of("..", "compatibility"))) {
+        try (var files = Files.walk(Checkout.file("compatibility"))) {
             return files.filter(file -> file.toString().matches(".*/java-api/[^/]+\\.txt"))
                     .sorted()
                     .toList();

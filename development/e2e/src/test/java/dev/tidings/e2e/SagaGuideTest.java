@@ -18,6 +18,7 @@ import dev.tidings.ReplyType;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.saga.Saga;
 import dev.tidings.saga.SagaRequest;
@@ -220,7 +221,7 @@ class SagaGuideTest {
 
     @Test
     void the_guide_shows_the_diagram_of_the_saga() throws IOException {
-        var guide = Files.readString(Path.of("../docs/guide/sagas.md"));
+        var guide = Files.readString(Checkout.file("docs/guide/sagas.md"));
 
         assertThat(guide).contains("```mermaid\n" + orderSaga().describe() + "```");
     }

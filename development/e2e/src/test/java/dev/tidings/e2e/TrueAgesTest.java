@@ -54,7 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Compares reported ages with true ones for three to five minutes, on three RabbitMQ nodes. Use
- * {@code -Dtidings.ages.samples=60} for ten minutes. It writes the table {@code e2e/target/ages.md}. It mostly waits,
+ * {@code -Dtidings.ages.samples=60} for ten minutes. It writes the table {@code development/e2e/target/ages.md}. It mostly waits,
  * so its name sorts it before tests that can run beside it.
  */
 @Tag("rabbitmq")

@@ -1,7 +1,9 @@
 package dev.tidings.e2e;
 
+import static dev.tidings.fixtures.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +24,6 @@ import org.junit.jupiter.api.Test;
  * {@code ./tidings bench} measures those. Tests with simulated time are exempt.
  */
 class WaitsTest {
-
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private static final String LENGTH = "(?:Duration\\.)?of(Millis|Seconds|Minutes)\\(([\\d_]+)L?\\)";
     private static final Pattern CONSTANT = Pattern.compile("Duration (\\w+) = " + LENGTH);
@@ -124,13 +124,10 @@ class WaitsTest {
 
     private static List<Path> sources() throws IOException {
         var all = new ArrayList<Path>();
-        try (var modules = Files.list(ROOT)) {
-            for (var module : modules.filter(Files::isDirectory).toList()) {
-                all.addAll(javaIn(module.resolve("src/test/java")));
-                if (module.endsWith("examples")) all.addAll(javaIn(module));
-                if (module.endsWith("testkit")) all.addAll(javaIn(module.resolve("src/main/java")));
-            }
-        }
+        for (var module : Checkout.modules()) all.addAll(javaIn(module.resolve("src/test/java")));
+        all.addAll(javaIn(Checkout.module("examples")));
+        for (var shared : List.of("testkit", "fixtures"))
+            all.addAll(javaIn(Checkout.module(shared).resolve("src/main/java")));
         assertThat(all).hasSizeGreaterThan(100);
         return all;
     }

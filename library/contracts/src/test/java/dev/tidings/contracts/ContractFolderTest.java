@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.tidings.EventType;
 import dev.tidings.Subject;
 import dev.tidings.Upcaster;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
@@ -115,8 +116,8 @@ class ContractFolderTest {
                     catchThrowable(() -> contracts.verify(FORMAT, records)).getMessage()));
         Files.writeString(Path.of("target", "failures.txt"), String.join("\n\n", failures) + "\n");
 
-        var guide = Files.readString(Path.of("..", "docs", "guide", "contracts.md"))
-                + Files.readString(Path.of("..", "docs", "reference", "contract-check.md"));
+        var guide = Files.readString(Checkout.file("docs", "guide", "contracts.md"))
+                + Files.readString(Checkout.file("docs", "reference", "contract-check.md"));
         assertThat(failures).allSatisfy(failure -> assertThat(guide).contains(failure));
     }
 

@@ -9,6 +9,7 @@ import dev.tidings.EventType;
 import dev.tidings.Personal;
 import dev.tidings.Subject;
 import dev.tidings.Upcaster;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
 import java.io.IOException;
@@ -172,7 +173,7 @@ class OldMessagesTest {
     @Test
     void the_guide_quotes_the_current_failure() throws IOException {
         var contracts = changedTo(Later.Paid.class);
-        var guide = Files.readString(Path.of("..", "docs", "reference", "contract-check.md"));
+        var guide = Files.readString(Checkout.file("docs", "reference", "contract-check.md"));
 
         assertThatThrownBy(() -> contracts.verify(FORMAT, Later.Paid.class))
                 .satisfies(failure -> assertThat(guide).contains(failure.getMessage()));

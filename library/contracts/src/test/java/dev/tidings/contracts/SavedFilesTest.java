@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tidings.EventType;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
 import java.io.IOException;
@@ -136,7 +137,7 @@ class SavedFilesTest {
 
     @Test
     void sorted_keys_change_no_released_contract() throws IOException {
-        var released = Path.of("..", "compatibility", "9e1fd961", "contracts");
+        var released = Checkout.file("compatibility", "9e1fd961", "contracts");
         for (var contract : ContractFolder.at(released).latest()) {
             var name = Path.of(contract.type(), contract.version() + ".json");
             Files.createDirectories(directory.resolve(contract.type()));

@@ -2,6 +2,7 @@ package dev.tidings.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -28,7 +29,7 @@ class LauncherScriptTest {
     @BeforeEach
     void copyScripts(@TempDir Path directory) throws Exception {
         checkout = new ScriptCheckout(directory);
-        checkout.maven("mkdir -p cli/target/lib");
+        checkout.maven("mkdir -p operator/cli/target/lib");
     }
 
     @Test
@@ -64,7 +65,7 @@ class LauncherScriptTest {
     @Test
     void relative_paths_mean_the_callers_directory() throws Exception {
         var contracts =
-                checkout.caller.relativize(Path.of("../shop/contracts/order").toRealPath());
+                checkout.caller.relativize(Checkout.file("shop/contracts/order").toRealPath());
 
         checkout.run(0, "contracts", "docs", contracts.toString(), "--to", "my pages");
 
@@ -105,7 +106,7 @@ class LauncherScriptTest {
         assertThat(checkout.run(0, "schema")).doesNotContain("building");
 
         Files.setLastModifiedTime(
-                checkout.root.resolve("cli/src/Source.java"),
+                checkout.root.resolve("operator/cli/src/Source.java"),
                 FileTime.from(Instant.now().plusSeconds(60)));
 
         assertThat(checkout.run(0, "schema")).contains("sources changed");

@@ -37,7 +37,7 @@ class RunningDemoTest {
     @Test
     void the_script_finds_the_demo_while_it_runs(Parts parts, @TempDir Path directory) throws Exception {
         var checkout = new ScriptCheckout(directory);
-        checkout.maven("mkdir -p cli/target/lib");
+        checkout.maven("mkdir -p operator/cli/target/lib");
         var rows = UnhandledRows.fresh(parts).dead("a", "user.created", "java.io.IOException", "{}");
         var file = announce(checkout.root, parts.atDatabase().environment());
 

@@ -3,6 +3,7 @@ package dev.tidings.cli;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,10 +37,10 @@ final class ScriptCheckout {
         caller = Files.createDirectories(machine.resolve("caller"));
         for (var name :
                 List.of("tidings", "scripts/tools.sh", "scripts/tests.sh", "scripts/checks.sh", "scripts/site.sh"))
-            write("checkout/" + name, Files.readString(Path.of("..", name)));
-        var servers = Files.readString(Path.of("../scripts/servers.sh"));
+            write("checkout/" + name, Files.readString(Checkout.file(name)));
+        var servers = Files.readString(Checkout.file("scripts/servers.sh"));
         write("checkout/scripts/servers.sh", servers.replace("/usr/", "\"$HOME\"/usr/"));
-        for (var name : List.of("pom.xml", ".mvn/maven.config", "cli/pom.xml", "cli/src/Source.java"))
+        for (var name : List.of("pom.xml", ".mvn/maven.config", "operator/cli/pom.xml", "operator/cli/src/Source.java"))
             write("checkout/" + name, "");
         packageTool();
         var bin = Files.createDirectories(machine.resolve("bin"));
@@ -61,14 +62,14 @@ final class ScriptCheckout {
     }
 
     private void packageTool() throws IOException {
-        write("checkout/cli/target/maven-archiver/pom.properties", "version=1\n");
+        write("checkout/operator/cli/target/maven-archiver/pom.properties", "version=1\n");
         var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(entry -> Path.of(entry).toUri().toString())
                 .collect(joining(" "));
         var manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
         manifest.getMainAttributes().putValue("Class-Path", classPath);
-        new JarOutputStream(Files.newOutputStream(root.resolve("cli/target/tidings-cli-1.jar")), manifest).close();
+        new JarOutputStream(Files.newOutputStream(root.resolve("operator/cli/target/tidings-cli-1.jar")), manifest).close();
     }
 
     /** Writes an executable file below {@link #machine}. */

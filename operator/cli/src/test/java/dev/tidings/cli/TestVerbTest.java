@@ -3,6 +3,7 @@ package dev.tidings.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.fixtures.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +59,7 @@ class TestVerbTest {
         "test --release browser, !release-browser"
     })
     void a_tier_excludes_the_others_and_knows_the_groups_of_the_pom(String call, String excluded) throws Exception {
-        var groups = Files.readString(Path.of("../pom.xml")).split("</?tests.release>", -1)[1];
+        var groups = Files.readString(Checkout.file("pom.xml")).split("</?tests.release>", -1)[1];
 
         assertThat(checkout.run(0, call.split(" ", -1))).contains("Not run: formatter, linters and null checks");
 
@@ -81,12 +82,12 @@ class TestVerbTest {
 
     @Test
     void the_checks_see_no_classes_of_an_earlier_run_and_name_a_missing_linter() throws Exception {
-        checkout.write("checkout/cli/target/check/classes/Source.class", "");
+        checkout.write("checkout/operator/cli/target/check/classes/Source.class", "");
 
         assertThat(checkout.run(0, "check")).contains("Left out: the shell scripts");
 
         assertThat(checkout.mavenArguments()).contains("-Pcheck");
-        assertThat(checkout.root.resolve("cli/target/check")).doesNotExist();
+        assertThat(checkout.root.resolve("operator/cli/target/check")).doesNotExist();
         checkout.environment.put("CI", "true");
         assertThat(checkout.run(1, "check")).contains("ShellCheck is missing");
     }

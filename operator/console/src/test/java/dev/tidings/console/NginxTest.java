@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.console.web.Role;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.io.IOException;
 import java.net.URI;
@@ -26,7 +27,7 @@ import org.openqa.selenium.Cookie;
 @Tag("release-browser")
 class NginxTest {
 
-    private static final Path GUIDE = Path.of("../docs/operations/console.md");
+    private static final Path GUIDE = Checkout.file("docs/operations/console.md");
 
     private URI root;
     private Process nginx;

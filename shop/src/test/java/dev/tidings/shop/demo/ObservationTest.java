@@ -3,6 +3,7 @@ package dev.tidings.shop.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.fixtures.Checkout;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -21,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("sample")
 class ObservationTest {
 
-    private static final Path OPERATIONS = Path.of("..", "ops").toAbsolutePath().normalize();
+    private static final Path OPERATIONS = Checkout.file("ops");
 
     private static final String SAMPLED = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
     private static final String LISTED_USERS = "http_server_requests_seconds_count{method='GET',uri='/users'}";

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.cli.explain.ExplainCommand;
 import dev.tidings.cli.unhandled.DeadLetterCommand;
 import dev.tidings.embedded.EmbeddedBroker;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.shop.email.FickleMailServer;
 import java.io.IOException;
@@ -38,7 +39,7 @@ import picocli.CommandLine;
 @Tag("release-examples")
 class ObservedShopTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "operations", "explain.md");
+    private static final Path PAGE = Checkout.file("docs", "operations", "explain.md");
     private static final Path OBSERVED = Path.of("target", "observed");
     private static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
     private static final Pattern STORY = Pattern.compile("<!-- story: (\\S+) -->\\n```\\n(.*?)```", Pattern.DOTALL);

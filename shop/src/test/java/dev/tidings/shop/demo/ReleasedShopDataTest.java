@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.saga.SagaRequest;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ class ReleasedShopDataTest {
     @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e"})
     void the_shop_shows_the_data_of_a_release_and_ends_its_orders(String release, @TempDir Path directory)
             throws Exception {
-        var files = Path.of("..", "compatibility", release);
+        var files = Checkout.file("compatibility", release);
         var orders = JsonMapper.shared().readTree(files.resolve("shop-orders.json"));
         var settings = World.settings(directory);
         restore(files.resolve("shop.sql.gz"), settings);

@@ -10,6 +10,7 @@ import dev.tidings.Tidings;
 import dev.tidings.cli.contract.ContractsCommand;
 import dev.tidings.contracts.ContractFolder;
 import dev.tidings.contracts.RecordContracts;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
@@ -35,7 +36,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("release-examples")
 class WhoBreaksTest {
 
-    private static final Path GUIDE = Path.of("..", "docs", "guide", "contracts.md");
+    private static final Path GUIDE = Checkout.file("docs", "guide", "contracts.md");
     private static final Path CONTRACTS = Path.of("contracts", "user");
 
     @EventType("user.created")

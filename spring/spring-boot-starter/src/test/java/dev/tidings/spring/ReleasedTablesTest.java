@@ -2,6 +2,7 @@ package dev.tidings.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.postgres.Migrations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,7 +84,7 @@ class ReleasedTablesTest {
     private static void restore(String release) throws IOException {
         database.run("drop schema if exists tidings cascade; drop table if exists public.effect");
         new JdbcTemplate(database.another())
-                .execute(Files.readString(Path.of("..", "compatibility", release, "store.sql")) + "reset all");
+                .execute(Files.readString(Checkout.file("compatibility", release, "store.sql")) + "reset all");
     }
 
     private void assertStartsWithAllSagas() {

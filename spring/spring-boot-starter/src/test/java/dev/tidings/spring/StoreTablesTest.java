@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Transaction;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.StoreInspection;
@@ -202,7 +203,7 @@ class StoreTablesTest {
 
     /** Returns the script in the page on least privileges. */
     private static String grants() throws IOException {
-        var page = Files.readString(Path.of("..", "docs", "operations", "least-privileges.md"));
+        var page = Files.readString(Checkout.file("docs", "operations", "least-privileges.md"));
         int begin = page.indexOf("```sql\n") + 7;
         return page.substring(begin, page.indexOf("```", begin)).replace("shop_", "fleet_");
     }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.e2e.upgrade.Tools;
+import dev.tidings.fixtures.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,14 +32,14 @@ final class UserProjects {
         directory = Tools.emptied(
                 Path.of("target/boot-versions", projects.getFirst().name()));
         copies = directory.resolve("tidings");
-        var parent = Files.readString(Tools.ROOT.resolve("pom.xml"));
+        var parent = Files.readString(Checkout.ROOT.resolve("pom.xml"));
         Files.writeString(Files.createDirectory(copies).resolve("pom.xml"), parent);
         for (var module :
                 MODULE.matcher(parent).results().map(found -> found.group(1)).toList())
             Files.copy(
-                    Tools.ROOT.resolve(module).resolve("pom.xml"),
+                    Checkout.ROOT.resolve(module).resolve("pom.xml"),
                     Files.createDirectories(copies.resolve(module)).resolve("pom.xml"));
-        Files.createDirectories(copies.resolve("console/src/main/jte")); // jte's plug-in cannot be skipped
+        Files.createDirectories(copies.resolve("operator/console/src/main/jte")); // jte's plug-in cannot be skipped
         var version =
                 VERSION.matcher(parent).results().findFirst().orElseThrow().group(1);
         for (var boot : projects) writePom(boot, version);
@@ -124,7 +125,7 @@ final class UserProjects {
                 .filter(entry -> entry.endsWith(".jar")
                         ? entry.matches(".*tidings-" + module + "-\\d[^/]*")
                         : StreamSupport.stream(
-                                        Tools.ROOT
+                                        Checkout.ROOT
                                                 .relativize(Path.of(entry).toAbsolutePath())
                                                 .spliterator(),
                                         false)

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.EventClass;
 import dev.tidings.Tidings;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.doctor.Doctor;
@@ -54,7 +55,7 @@ class WithdrawnSagaTest {
             var replies = "saga." + sagaName() + ".2.replies";
             assertThatThrownBy(() -> leftovers.remove(replies, consent)).hasMessageContaining("open sagas");
             assertThatThrownBy(() -> leftovers.unbind(events, null, consent)).hasMessageContaining("open sagas");
-            var page = Files.readString(Path.of("../docs/operations/cleanup.md"));
+            var page = Files.readString(Checkout.file("docs/operations/cleanup.md"));
             int from = page.indexOf("with gone as", page.indexOf("## Remove a saga"));
 
             bank.execute(page.substring(from, page.indexOf("```", from))

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.tidings.e2e.upgrade.Tools;
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ public final class BuiltArtifacts {
         link(Tools.REPOSITORY, repository, "dev");
         link(Tools.REPOSITORY.resolve("dev"), repository.resolve("dev"), "tidings");
 
-        var bom = Tools.ROOT.resolve("bom/pom.xml");
+        var bom = Checkout.ROOT.resolve("library/bom/pom.xml");
         var version = version();
         var modules = firstGroups(MODULE, bom).stream()
                 .filter(module -> !leftOut.contains(module))
@@ -52,19 +53,19 @@ public final class BuiltArtifacts {
         try (var lock = FileChannel.open(Path.of("target", "flatten.lock"), CREATE, WRITE)) {
             lock.lock(); // tests run in several JVMs
             var log = repository.resolve("flatten.log");
-            var projects = "--projects=" + String.join(",", modules);
-            Tools.maven(Tools.ROOT, repository, log, "-Prelease", projects, "flatten:flatten");
+            var projects = "--projects=:tidings-" + String.join(",:tidings-", modules);
+            Tools.maven(Checkout.ROOT, repository, log, "-Prelease", projects, "flatten:flatten");
             for (var module : modules) install(module, version, repository);
         }
         return repository;
     }
 
     public static String version() throws IOException {
-        return firstGroups(VERSION, Tools.ROOT.resolve("bom/pom.xml")).getFirst();
+        return firstGroups(VERSION, Checkout.ROOT.resolve("library/bom/pom.xml")).getFirst();
     }
 
     private static void install(String module, String version, Path repository) throws IOException {
-        var target = Tools.ROOT.resolve(module).resolve("target");
+        var target = Checkout.module(module).resolve("target");
         var installed = place(repository, module, version, "jar");
         var jar = target.resolve(installed.getFileName());
         if (!Files.exists(jar)) throw new IllegalStateException(jar + " is missing. Run this test with ./tidings test");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.e2e.upgrade.Tools;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("release-examples")
 class ExamplesTest {
 
-    private static final Path EXAMPLES = Tools.ROOT.resolve("examples");
+    private static final Path EXAMPLES = Checkout.ROOT.resolve("examples");
     private static final Path SPRING = EXAMPLES.resolve("spring-jpa");
     private static final Path WORK = Path.of("target", "examples").toAbsolutePath();
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.net.URI;
@@ -106,7 +107,7 @@ class MoveFromSpringAmqpTest {
                 .as("effects behind the inbox")
                 .doesNotHaveDuplicates();
         removeTheQueuesWithoutDeadLetters();
-        assertThat(Files.readString(Path.of("../docs/guide/from-spring-amqp.md")))
+        assertThat(Files.readString(Checkout.file("docs/guide/from-spring-amqp.md")))
                 .contains(Files.readString(Path.of("src/test/resources/moving/orders.yaml")));
     }
 

@@ -9,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Publisher;
 import dev.tidings.RawData;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.json.EventMapper;
 import dev.tidings.spring.Subscribe;
@@ -140,7 +141,7 @@ class MoveFromSpringKafkaTest {
         await().until(() -> unfinished.list().isEmpty());
         running.forEach(ConfigurableApplicationContext::close);
         for (long id = 0; id < CUSTOMERS; id++) assertInOrder(id, changes);
-        assertThat(Files.readString(Path.of("../docs/guide/move-from-spring-kafka.md")))
+        assertThat(Files.readString(Checkout.file("docs/guide/move-from-spring-kafka.md")))
                 .contains(Files.readString(Path.of("src/test/resources/moving/orders-on-kafka.yaml")));
     }
 

@@ -13,6 +13,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Publisher;
 import dev.tidings.e2e.boot.SecureKafka;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.Subscribe;
@@ -155,7 +156,7 @@ class MoveWithSeveralTopicsTest {
         running.forEach(ConfigurableApplicationContext::close);
         for (var effect : List.of("placed", "paid", "invoice"))
             for (long id = 0; id < CUSTOMERS; id++) assertInOrder(effect, id, orders);
-        assertThat(Files.readString(Path.of("../docs/guide/move-from-spring-kafka.md")))
+        assertThat(Files.readString(Checkout.file("docs/guide/move-from-spring-kafka.md")))
                 .contains(Files.readString(Path.of("src/test/resources/moving/several-topics.yaml")));
     }
 

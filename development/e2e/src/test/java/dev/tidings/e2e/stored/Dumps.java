@@ -3,6 +3,7 @@ package dev.tidings.e2e.stored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ final class Dumps implements AutoCloseable {
     }
 
     static Path file(String release, String name) {
-        return Path.of("..", "compatibility", release, name);
+        return Checkout.file("compatibility", release, name);
     }
 
     String jdbcUrl() {

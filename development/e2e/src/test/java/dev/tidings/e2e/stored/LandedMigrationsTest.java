@@ -1,7 +1,9 @@
 package dev.tidings.e2e.stored;
 
+import static dev.tidings.fixtures.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.postgres.Migrations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** A database runs each migration once, and Flyway refuses to start if the script has changed since. */
 class LandedMigrationsTest {
 
-    private static final Path ROOT = Path.of("..");
     private static final String PINS = "compatibility/migrations.sha256";
 
     @Test
@@ -56,7 +57,7 @@ class LandedMigrationsTest {
     }
 
     private static List<Path> migrations(String module) throws IOException {
-        try (var files = Files.walk(ROOT.resolve(module).resolve("src/main/resources"))) {
+        try (var files = Files.walk(Checkout.module(module).resolve("src/main/resources"))) {
             return files.filter(file -> file.getFileName().toString().matches("V.*\\.sql"))
                     .toList();
         }

@@ -3,6 +3,7 @@ package dev.tidings.e2e.trouble;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Timeline {
 
     static final Path RULES =
-            Path.of("..", "ops", "prometheus", "rules.yml").toAbsolutePath().normalize();
+            Checkout.file("ops", "prometheus", "rules.yml");
 
     private static final Pattern SAMPLE = Pattern.compile("(tidings_\\w+)(?:\\{(.*)})? (\\S+)");
 

@@ -2,6 +2,7 @@ package dev.tidings.e2e.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,8 @@ import org.springframework.util.FileSystemUtils;
 /** The OpenRewrite recipe for source of the first release. */
 final class Recipe {
 
-    private static final Path FILE = Tools.ROOT.resolve("compatibility/5072611/rewrite.yml");
-    private static final Path GUIDE = Tools.ROOT.resolve("docs/reference/from-preview-1.md");
+    private static final Path FILE = Checkout.ROOT.resolve("compatibility/5072611/rewrite.yml");
+    private static final Path GUIDE = Checkout.ROOT.resolve("docs/reference/from-preview-1.md");
     private static final Pattern COMMAND = Pattern.compile("(?s)\nmvn (.*?)\n```");
     private static final Pattern MOVE =
             Pattern.compile("oldFullyQualifiedTypeName: (\\S+), newFullyQualifiedTypeName: (\\S+)}");
@@ -31,7 +32,7 @@ final class Recipe {
                 .group(1);
         // The project lacks the shop's other dependencies, so Maven must not compile it.
         var arguments = Stream.of((command + " -Dmaven.main.skip=true").split("[\\s\\\\]+"))
-                .map(word -> word.replace("/path/to/tidings", Tools.ROOT.toString()))
+                .map(word -> word.replace("/path/to/tidings", Checkout.ROOT.toString()))
                 .toArray(String[]::new);
         // OpenRewrite would find the git repository of Tidings, which ignores this directory.
         assertThat(Tools.succeeds(project, work.resolve("git.log"), List.of("git", "init")))

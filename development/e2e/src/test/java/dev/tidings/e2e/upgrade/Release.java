@@ -2,6 +2,7 @@ package dev.tidings.e2e.upgrade;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 record Release(String name, String commit, List<String> modules) {
 
     private static final List<String> OF_A_SERVICE = List.of("core", "json", "rabbitmq", "postgres");
-    private static final Path BUILDS = Tools.ROOT.resolve("target/releases");
+    private static final Path BUILDS = Checkout.ROOT.resolve("target/releases");
 
     /** Has other packages and other tables. It shares only the broker with the current code. */
     static final Release FIRST = new Release(
@@ -75,7 +76,7 @@ record Release(String name, String commit, List<String> modules) {
 
     void unpack(Path directory, Path log) throws IOException, InterruptedException {
         var archive = Tools.emptied(directory).resolve("source.zip");
-        if (!Tools.succeeds(Tools.ROOT, log, List.of("git", "archive", "--output=" + archive, commit))) {
+        if (!Tools.succeeds(Checkout.ROOT, log, List.of("git", "archive", "--output=" + archive, commit))) {
             var problem =
                     "Cannot read the release %s from the git history (%s). Use a full clone, or run: git fetch --unshallow"
                             .formatted(commit, Files.readString(log).strip());

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.e2e.examples.BuiltArtifacts;
+import dev.tidings.fixtures.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,12 +23,12 @@ import org.springframework.util.FileSystemUtils;
  */
 final class ReleasedTests {
 
-    static final Path WORK = Tools.ROOT.resolve("target/released-tests");
+    static final Path WORK = Checkout.ROOT.resolve("target/released-tests");
 
     private static final Path CHECKOUT = WORK.resolve("checkout");
     private static final Path REPOSITORY = WORK.resolve("repository");
     private static final Path EXCLUDES = WORK.resolve("excludes.txt");
-    private static final Path EXCEPTIONS = Tools.ROOT.resolve("compatibility/corrected-tests.txt");
+    private static final Path EXCEPTIONS = Checkout.ROOT.resolve("compatibility/corrected-tests.txt");
 
     /** Internal classes that start servers for the tests. They count as sources of the tests. */
     private static final String FIXTURES = "dev/tidings/testkit/internal/process";

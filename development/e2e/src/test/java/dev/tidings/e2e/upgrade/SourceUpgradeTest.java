@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SourceUpgradeTest {
 
     private static final Path OLD = Release.FIRST.directory();
-    private static final Path SAMPLES = Tools.ROOT.resolve("compatibility/5072611/source");
+    private static final Path SAMPLES = Checkout.ROOT.resolve("compatibility/5072611/source");
     private static final Path WORK = Path.of("target/source-upgrade").toAbsolutePath();
     private static final Path PROJECT = WORK.resolve("project");
     private static final Path JAVA = PROJECT.resolve("src/main/java");

@@ -8,6 +8,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.Checkout;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import dev.tidings.torture.process.KillableProcess;
 import java.io.File;
@@ -28,7 +29,7 @@ import org.awaitility.core.ThrowingRunnable;
 final class Stage implements AutoCloseable {
 
     private static final String LOG_SETTINGS =
-            "-Dlogback.configurationFile=" + Tools.ROOT.resolve("torture/src/main/resources/logback.xml");
+            "-Dlogback.configurationFile=" + Checkout.ROOT.resolve("development/torture/src/main/resources/logback.xml");
 
     /** PostgreSQL fails a statement once if its result gains a column. Tidings repeats the work. */
     private static final Pattern NEW_COLUMN =

@@ -16,8 +16,6 @@ import org.springframework.util.FileSystemUtils;
 /** Runs git, Maven and the compiler. */
 public final class Tools {
 
-    public static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-
     /** The current Tidings, its dependencies and these tests. */
     public static final List<String> CLASS_PATH =
             List.of(System.getProperty("java.class.path").split(File.pathSeparator));

@@ -2,6 +2,7 @@ package dev.tidings.console.browser;
 
 import static java.util.Comparator.comparingInt;
 
+import dev.tidings.fixtures.Checkout;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
 import java.awt.image.IndexColorModel;
@@ -17,7 +18,7 @@ import javax.imageio.ImageIO;
 /** The screenshots in the documentation. They have 256 colours, so that the repository stays small. */
 final class GuidePictures {
 
-    private static final Path DIRECTORY = Path.of("..", "docs", "operations", "images");
+    private static final Path DIRECTORY = Checkout.file("docs", "operations", "images");
     private static final int TALLEST = 956;
 
     private GuidePictures() {}

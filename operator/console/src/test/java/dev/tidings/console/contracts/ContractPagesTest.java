@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.console.TestConsole;
 import dev.tidings.console.sample.Rows;
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestConsole.Extension.class)
 class ContractPagesTest {
 
-    private static final Path RELEASED = Path.of("../compatibility/9e1fd961/contracts/parcel.moved/1.0.0.json");
+    private static final Path RELEASED = Checkout.file("compatibility/9e1fd961/contracts/parcel.moved/1.0.0.json");
 
     @Test
     void a_type_shows_its_publishers_its_readers_and_the_fields_that_they_announce(TestConsole console)
