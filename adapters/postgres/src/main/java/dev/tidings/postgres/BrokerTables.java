@@ -41,7 +41,7 @@ record BrokerTables(Database database, Schema schema, boolean migrates) {
             "select 'PostgreSQL ' || split_part(current_setting('server_version'), ' ', 1) || ', database ' || current_database()";
 
     static String script(Schema schema) {
-        try (var file = requireNonNull(BrokerTables.class.getResourceAsStream("broker/V1__queues.sql"))) {
+        try (var file = requireNonNull(BrokerTables.class.getResourceAsStream("/dev/tidings/postgres/broker/V1__queues.sql"))) {
             return schema.in(CREATE_SCHEMA + new String(file.readAllBytes(), UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -56,21 +56,21 @@ record BrokerTables(Database database, Schema schema, boolean migrates) {
     String require(Connection connection) throws SQLException {
         if (!database.callOn(connection, this::exist)) create();
         var role =
-                database.callOn(connection, open -> StoreInspection.strings(open, ROLE_WITHOUT_RIGHTS, schema.name()));
+                database.callOn(connection, open -> SqlTexts.strings(open, ROLE_WITHOUT_RIGHTS, schema.name()));
         if (!role.isEmpty())
             throw new ConfigurationException(
                     schema.in("The database user may not use the queues in schema {schema}. Run as their owner:"
                             + " grant usage on schema {schema} to " + role.getFirst()
                             + "; grant select, insert, update, delete on all tables in schema {schema} to "
                             + role.getFirst()));
-        return database.callOn(connection, open -> StoreInspection.strings(open, SERVER))
+        return database.callOn(connection, open -> SqlTexts.strings(open, SERVER))
                         .getFirst() + ", schema " + schema.name();
     }
 
     void refuseMoved(Connection connection) throws SQLException {
         if (database.callOn(
                         connection,
-                        open -> StoreInspection.strings(open, schema.in("select at::text from {schema}.moved")))
+                        open -> SqlTexts.strings(open, schema.in("select at::text from {schema}.moved")))
                 .isEmpty()) return;
         throw new ConfigurationException(
                 schema.in(
@@ -79,7 +79,7 @@ record BrokerTables(Database database, Schema schema, boolean migrates) {
     }
 
     boolean exist(Connection connection) throws SQLException {
-        return !StoreInspection.strings(connection, EXISTS, schema.name()).isEmpty();
+        return !SqlTexts.strings(connection, EXISTS, schema.name()).isEmpty();
     }
 
     private void create() throws SQLException {

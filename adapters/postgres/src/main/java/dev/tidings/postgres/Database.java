@@ -188,7 +188,7 @@ final class Database {
     private boolean beginsReadCommitted(Connection connection) throws SQLException {
         if (level == NOT_ASKED) level = connection.getTransactionIsolation();
         if (requiresPrimary && hasOwnSessions == null)
-            hasOwnSessions = Sessions.of(connection) == null || PostgresSignal.isSession(connection);
+            hasOwnSessions = Sessions.of(connection) == null || Sessions.isSession(connection);
         // Behind a pooler, a transaction of the application may have left its level in any session.
         return level <= Connection.TRANSACTION_READ_COMMITTED && !Objects.equals(hasOwnSessions, false);
     }

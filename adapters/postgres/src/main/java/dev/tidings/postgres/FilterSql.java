@@ -60,7 +60,7 @@ final class FilterSql {
     }
 
     private void andLastFailure(String comparison, Instant time) {
-        and("last_failure " + comparison + " ?", (statement, index) -> PostgresOutbox.setTime(statement, index, time));
+        and("last_failure " + comparison + " ?", (statement, index) -> SqlTimes.setTime(statement, index, time));
     }
 
     private void andText(String part, @Nullable String text) {

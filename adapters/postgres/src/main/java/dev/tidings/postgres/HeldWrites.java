@@ -34,15 +34,22 @@ final class HeldWrites extends ForwardingConnection implements LastWrites {
 
     private final Connection connection;
     private final NetworkTimeouts timeouts;
+    private final Failures failures;
     private final List<Write> writes = new ArrayList<>();
     private @Nullable BaseConnection session;
     private boolean isHolding;
     private boolean isRepeatable;
     private boolean hasFailed;
 
-    HeldWrites(Connection connection, NetworkTimeouts timeouts) {
+    /** Turns the error of held writes into the exception that their callers expect. */
+    interface Failures {
+        RuntimeException of(String what, SQLException cause);
+    }
+
+    HeldWrites(Connection connection, NetworkTimeouts timeouts, Failures failures) {
         this.connection = connection;
         this.timeouts = timeouts;
+        this.failures = failures;
     }
 
     /** Binds the parameters of one statement among others. */
@@ -210,9 +217,8 @@ final class HeldWrites extends ForwardingConnection implements LastWrites {
 
     /** The driver does not tell which statement has failed. */
     private RuntimeException failure(SQLException e) {
-        if (PostgresInbox.isDuplicate(e)) return new LastWrites.DuplicateException();
         var first = writes.getFirst();
         boolean areAlike = writes.stream().allMatch(write -> write.sql().equals(first.sql()));
-        return LastWrites.failure(areAlike ? first.failure().get() : FAILED, PostgresInbox.asConflict(e));
+        return failures.of(areAlike ? first.failure().get() : FAILED, e);
     }
 }

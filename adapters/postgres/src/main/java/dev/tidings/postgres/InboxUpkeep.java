@@ -104,7 +104,7 @@ final class InboxUpkeep {
         database.call(connection -> {
             try (var statement = connection.prepareStatement(schema.in(NOTE_PROGRESS))) {
                 statement.setString(1, consumer);
-                PostgresOutbox.setTime(statement, 2, newest);
+                SqlTimes.setTime(statement, 2, newest);
                 return statement.executeUpdate();
             }
         });
@@ -127,7 +127,7 @@ final class InboxUpkeep {
 
     private boolean hasManyRows(Connection connection, LocalDate day) throws SQLException {
         try (var statement = connection.prepareStatement(schema.in(HAS_MANY_ROWS))) {
-            PostgresOutbox.setTime(
+            SqlTimes.setTime(
                     statement, 1, day.atStartOfDay(ZoneOffset.UTC).toInstant());
             try (var row = statement.executeQuery()) {
                 return row.next();
@@ -158,7 +158,7 @@ final class InboxUpkeep {
 
     private List<String> over(Connection connection, Instant day) throws SQLException {
         try (var statement = connection.prepareStatement(schema.in(FORGET))) {
-            PostgresOutbox.setTime(statement, 1, day);
+            SqlTimes.setTime(statement, 1, day);
             var names = new ArrayList<String>();
             try (var rows = statement.executeQuery()) {
                 while (rows.next()) names.add(rows.getString(1));
@@ -197,7 +197,7 @@ final class InboxUpkeep {
     private void beginHorizon(Instant before) throws SQLException {
         database.call(connection -> {
             try (var statement = connection.prepareStatement(schema.in(BEGIN_HORIZON))) {
-                PostgresOutbox.setTime(statement, 1, before);
+                SqlTimes.setTime(statement, 1, before);
                 return statement.executeUpdate();
             }
         });

@@ -44,7 +44,7 @@ final class KeptConnection implements AutoCloseable {
     Connection current() throws SQLException, InterruptedException {
         if (connection == null) {
             connection = connect();
-            listens = Sessions.of(connection) != null && database.callOn(connection, PostgresSignal::isSession);
+            listens = Sessions.of(connection) != null && database.callOn(connection, Sessions::isSession);
             begin(connection);
         } else if (System.nanoTime() - takenAt > KEEPS_NANOS) {
             replaceIfPossible(connection);

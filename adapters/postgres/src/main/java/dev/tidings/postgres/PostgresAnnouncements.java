@@ -78,7 +78,7 @@ final class PostgresAnnouncements implements Announcements {
                             rows.getString("type"),
                             rows.getString("version"),
                             rows.getString("contract"),
-                            requireNonNull(UnhandledColumns.time(rows, "since"))));
+                            requireNonNull(SqlTimes.instant(rows, "since"))));
                 return all;
             }
         });

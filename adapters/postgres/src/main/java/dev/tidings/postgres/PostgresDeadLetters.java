@@ -102,7 +102,7 @@ final class PostgresDeadLetters implements DeadLetterRecords {
     }
 
     private static DeadLetter letter(ResultSet row) throws SQLException {
-        var discardedAt = UnhandledColumns.time(row, "discarded_at");
+        var discardedAt = SqlTimes.instant(row, "discarded_at");
         return new DeadLetterRow(
                 row.getLong("id"),
                 UnhandledColumns.message(row),
@@ -156,8 +156,8 @@ final class PostgresDeadLetters implements DeadLetterRecords {
                 row.getString("reason"),
                 row.getString("exception"),
                 row.getLong("count"),
-                requireNonNull(UnhandledColumns.time(row, "oldest")),
-                requireNonNull(UnhandledColumns.time(row, "newest")));
+                requireNonNull(SqlTimes.instant(row, "oldest")),
+                requireNonNull(SqlTimes.instant(row, "newest")));
     }
 
     @Override
@@ -166,7 +166,7 @@ final class PostgresDeadLetters implements DeadLetterRecords {
             try (var statement = connection.prepareStatement(NOW);
                     var row = statement.executeQuery()) {
                 row.next();
-                return requireNonNull(UnhandledColumns.time(row, "now"));
+                return requireNonNull(SqlTimes.instant(row, "now"));
             }
         });
     }

@@ -49,7 +49,7 @@ final class PostgresDueWork implements DueWork {
             var look = floor.look();
             try (var statement = connection.prepareStatement(find)) {
                 statement.setArray(1, SqlArrays.of(connection, "text", question.queues(), queue -> queue));
-                PostgresOutbox.setTime(statement, 2, look.from());
+                SqlTimes.setTime(statement, 2, look.from());
                 statement.setLong(3, within.toMillis());
                 statement.setBoolean(4, look.atAll());
                 statement.setArray(5, SqlArrays.of(connection, "text", question.sagas(), Definition::name));
@@ -58,7 +58,7 @@ final class PostgresDueWork implements DueWork {
                     row.next();
                     var answer = read(row, look.atAll() ? NOTHING : found);
                     found = answer;
-                    floor.found(look, requireNonNull(PostgresSagaStore.instant(row, "looked_at")), null);
+                    floor.found(look, requireNonNull(SqlTimes.instant(row, "looked_at")), null);
                     return answer;
                 }
             }

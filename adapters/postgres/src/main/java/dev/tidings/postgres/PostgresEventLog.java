@@ -159,7 +159,7 @@ final class PostgresEventLog implements EventLog {
         statement.setString(++i, event.source());
         statement.setString(++i, event.type());
         statement.setString(++i, event.dataschema());
-        PostgresOutbox.setTime(statement, ++i, event.time());
+        SqlTimes.setTime(statement, ++i, event.time());
         statement.setString(++i, event.correlationId());
         statement.setString(++i, event.causationId());
         statement.setString(++i, event.data());

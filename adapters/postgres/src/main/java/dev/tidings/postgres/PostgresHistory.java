@@ -92,7 +92,7 @@ final class PostgresHistory implements MessageHistory {
 
     private static Entry entry(ResultSet row) throws SQLException {
         return new Entry(
-                requireNonNull(UnhandledColumns.time(row, "at")),
+                requireNonNull(SqlTimes.instant(row, "at")),
                 row.getString("message_id"),
                 row.getString("correlation_id"),
                 row.getString("causation_id"),

@@ -1,5 +1,6 @@
 package dev.tidings.postgres;
 
+import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;
@@ -109,13 +110,18 @@ final class PostgresInbox implements Inbox {
         }
     }
 
+    /** Returns the exception for held writes, among which an entry of the inbox may be. */
+    static RuntimeException failureOfHeld(String what, SQLException cause) {
+        return isDuplicate(cause) ? new LastWrites.DuplicateException() : LastWrites.failure(what, asConflict(cause));
+    }
+
     /** Returns whether a held write has failed because the inbox has its key. */
-    static boolean isDuplicate(SQLException failure) {
+    private static boolean isDuplicate(SQLException failure) {
         return PSQLState.UNIQUE_VIOLATION.getState().equals(failure.getSQLState()) && isOfInbox(failure);
     }
 
     /** Returns the failure of an insert as a conflict, if its repetition will succeed. */
-    static SQLException asConflict(SQLException failure) {
+    private static SQLException asConflict(SQLException failure) {
         return MEANWHILE_ANOTHER_PARTITION.equals(failure.getSQLState()) && isOfInbox(failure)
                 ? new SQLTransactionRollbackException(
                         "the inbox has just got a new partition", SERIALIZATION_FAILURE, failure)
@@ -136,7 +142,7 @@ final class PostgresInbox implements Inbox {
         statement.setString(++i, key.consumer());
         statement.setString(++i, key.source().toString());
         statement.setString(++i, key.id());
-        PostgresOutbox.setTime(statement, ++i, key.time());
+        SqlTimes.setTime(statement, ++i, key.time());
         return i;
     }
 

@@ -7,10 +7,6 @@ import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Types;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 
@@ -79,18 +75,12 @@ final class PostgresOutbox implements Outbox {
         statement.setString(++i, id);
         statement.setString(++i, properties.appId());
         statement.setString(++i, properties.type());
-        setTime(statement, ++i, Objects.requireNonNull(properties.timestamp(), "timestamp"));
+        SqlTimes.setTime(statement, ++i, Objects.requireNonNull(properties.timestamp(), "timestamp"));
         statement.setString(++i, OutboxHeaders.withContentType(properties));
         statement.setString(++i, properties.correlationId());
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACEPARENT));
         statement.setString(++i, (String) properties.headers().get(Correlation.TRACESTATE));
         statement.setBytes(++i, message.body());
         return i;
-    }
-
-    /** Truncates the time to microseconds, because driver and server would round it differently. */
-    static void setTime(PreparedStatement statement, int index, Instant time) throws SQLException {
-        var stored = time.truncatedTo(ChronoUnit.MICROS).atOffset(ZoneOffset.UTC);
-        statement.setObject(index, stored, Types.TIMESTAMP_WITH_TIMEZONE);
     }
 }

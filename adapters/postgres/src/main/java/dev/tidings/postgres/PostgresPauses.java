@@ -41,7 +41,7 @@ final class PostgresPauses implements Pauses {
                     all.add(new Row(
                             rows.getString("queue"),
                             rows.getString("why"),
-                            requireNonNull(UnhandledColumns.time(rows, "since"))));
+                            requireNonNull(SqlTimes.instant(rows, "since"))));
                 return all;
             }
         });

@@ -64,7 +64,7 @@ final class PostgresPersonalKeys implements PersonalKeys {
 
     @Override
     public Set<String> masters() {
-        return database.ask(connection -> new TreeSet<>(StoreInspection.strings(connection, masters)));
+        return database.ask(connection -> new TreeSet<>(SqlTexts.strings(connection, masters)));
     }
 
     private static List<StoredKey> keys(PreparedStatement statement) throws SQLException {

@@ -305,7 +305,7 @@ final class PostgresProjectionLog implements ProjectionLog {
     @Override
     public long lowestPosition(String projection) {
         return database.ask(
-                connection -> Long.parseLong(StoreInspection.strings(connection, schema.in(LOWEST), projection)
+                connection -> Long.parseLong(SqlTexts.strings(connection, schema.in(LOWEST), projection)
                         .getFirst()));
     }
 

@@ -44,11 +44,11 @@ final class PostgresRecurrences implements Recurrences {
                 statement.setString(2, name);
                 try (var row = statement.executeQuery()) {
                     row.next();
-                    var last = PostgresSagaStore.instant(row, "last_tick");
-                    var next = PostgresSagaStore.instant(row, "next_tick");
+                    var last = SqlTimes.instant(row, "last_tick");
+                    var next = SqlTimes.instant(row, "next_tick");
                     return new Reading(
                             last == null || next == null ? null : new Position(last, next),
-                            requireNonNull(PostgresSagaStore.instant(row, "now")));
+                            requireNonNull(SqlTimes.instant(row, "now")));
                 }
             }
         });
@@ -61,13 +61,13 @@ final class PostgresRecurrences implements Recurrences {
         try (var limit = transaction.prepareStatement(LIMIT_LOCK);
                 var statement = transaction.prepareStatement(schema.in(expected == null ? ADD : REPLACE))) {
             limit.execute();
-            PostgresOutbox.setTime(statement, 1, position.last());
-            PostgresOutbox.setTime(statement, 2, position.next());
+            SqlTimes.setTime(statement, 1, position.last());
+            SqlTimes.setTime(statement, 2, position.next());
             statement.setString(3, source.toString());
             statement.setString(4, name);
             if (expected != null) {
-                PostgresOutbox.setTime(statement, 5, expected.last());
-                PostgresOutbox.setTime(statement, 6, expected.next());
+                SqlTimes.setTime(statement, 5, expected.last());
+                SqlTimes.setTime(statement, 6, expected.next());
             }
             return statement.executeUpdate() == 1;
         }

@@ -87,7 +87,7 @@ final class PostgresRetries implements Retries {
                 row.getLong("id"),
                 UnhandledColumns.message(row),
                 row.getString("state").equals("BEHIND") ? State.BEHIND : begun ? State.UNDER_WAY : State.RETRY,
-                UnhandledColumns.time(row, "due_at"),
+                SqlTimes.instant(row, "due_at"),
                 row.getInt("attempts"),
                 UnhandledColumns.failure(row));
     }

@@ -157,14 +157,14 @@ final class PostgresReturns implements Returns {
             statement.setString(3, subject);
             statement.setInt(4, SUBJECTS);
             statement.setString(5, queue);
-            PostgresOutbox.setTime(statement, 6, innocents.from());
-            PostgresOutbox.setTime(statement, 7, suspects.from());
+            SqlTimes.setTime(statement, 6, innocents.from());
+            SqlTimes.setTime(statement, 7, suspects.from());
             try (var row = statement.executeQuery()) {
                 row.next();
                 place.subject = row.getString("subject");
-                var now = requireNonNull(PostgresSagaStore.instant(row, "looked_at"));
-                var innocent = PostgresSagaStore.instant(row, "innocent");
-                var suspect = PostgresSagaStore.instant(row, "suspect");
+                var now = requireNonNull(SqlTimes.instant(row, "looked_at"));
+                var innocent = SqlTimes.instant(row, "innocent");
+                var suspect = SqlTimes.instant(row, "suspect");
                 place.innocent.found(innocents, now, innocent);
                 place.suspect.found(suspects, now, suspect);
                 return new Next(
@@ -187,7 +187,7 @@ final class PostgresReturns implements Returns {
             statement.setBoolean(2, suspects);
             statement.setInt(3, limit);
             statement.setLong(4, lease.toMillis());
-            PostgresOutbox.setTime(statement, 5, from);
+            SqlTimes.setTime(statement, 5, from);
             var claims = new ArrayList<Claimed>();
             try (var rows = statement.executeQuery()) {
                 while (rows.next())
@@ -323,12 +323,12 @@ final class PostgresReturns implements Returns {
             statement.setString(1, queue);
             statement.setLong(2, failedWithin.toMillis());
             statement.setString(3, Failure.RETRY_AFTER);
-            PostgresOutbox.setTime(statement, 4, last.failure());
+            SqlTimes.setTime(statement, 4, last.failure());
             statement.setLong(5, last.id());
             statement.setInt(6, RETRIED_AT_A_STEP);
             try (var row = statement.executeQuery()) {
                 row.next();
-                var failure = PostgresSagaStore.instant(row, "last_failure");
+                var failure = SqlTimes.instant(row, "last_failure");
                 return new Step(
                         row.getInt("retried"),
                         row.getInt("looked_at"),

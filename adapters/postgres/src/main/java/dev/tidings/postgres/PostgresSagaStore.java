@@ -162,7 +162,7 @@ final class PostgresSagaStore implements SagaStore {
         statement.setString(++i, StoredProgress.write(saga.progress()));
         var due = saga.due();
         if (due == null) statement.setNull(++i, Types.TIMESTAMP_WITH_TIMEZONE);
-        else PostgresOutbox.setTime(statement, ++i, due);
+        else SqlTimes.setTime(statement, ++i, due);
         return i;
     }
 
@@ -227,15 +227,9 @@ final class PostgresSagaStore implements SagaStore {
                 SagaStatus.valueOf(row.getString("status")),
                 Jsonb.read(row.getString("state")),
                 StoredProgress.read(row.getString("progress")),
-                instant(row, "due_at"),
+                SqlTimes.instant(row, "due_at"),
                 row.getString("correlation_id"),
                 row.getLong("revision"));
-    }
-
-    /** Returns null if the column is null. */
-    static @Nullable Instant instant(ResultSet row, String column) throws SQLException {
-        var time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 
     @Override
@@ -271,7 +265,7 @@ final class PostgresSagaStore implements SagaStore {
             try (var statement = connection.prepareStatement(due)) {
                 statement.setArray(1, SqlArrays.of(connection, "text", definitions, Definition::name));
                 statement.setArray(2, SqlArrays.of(connection, "int4", definitions, Definition::version));
-                PostgresOutbox.setTime(statement, 3, look.from());
+                SqlTimes.setTime(statement, 3, look.from());
                 statement.setInt(4, limit);
                 try (var rows = statement.executeQuery()) {
                     return due(rows, floor, look);
@@ -287,7 +281,7 @@ final class PostgresSagaStore implements SagaStore {
         Duration untilNext = null;
         while (rows.next()) {
             now = rows.getObject("now", OffsetDateTime.class).toInstant();
-            var due = instant(rows, "due_at");
+            var due = SqlTimes.instant(rows, "due_at");
             if (first == null) first = due;
             if (due == null) break;
             if (due.isAfter(now)) {

@@ -118,12 +118,12 @@ final class PostgresSagas implements Sagas {
         return SagaViews.of(
                 PostgresSagaStore.saga(row),
                 failing(row),
-                requireNonNull(PostgresSagaStore.instant(row, "begun_at")),
-                requireNonNull(PostgresSagaStore.instant(row, "changed_at")));
+                requireNonNull(SqlTimes.instant(row, "begun_at")),
+                requireNonNull(SqlTimes.instant(row, "changed_at")));
     }
 
     private static @Nullable Failing failing(ResultSet row) throws SQLException {
-        var last = PostgresSagaStore.instant(row, "failed_at");
+        var last = SqlTimes.instant(row, "failed_at");
         return last == null ? null : new FailingRow(row.getInt("failures"), last, row.getString("failure"));
     }
 
@@ -144,7 +144,7 @@ final class PostgresSagas implements Sagas {
     private static SagaTransition transition(ResultSet row) throws SQLException {
         var from = row.getString("from_status");
         return new TransitionRow(
-                requireNonNull(PostgresSagaStore.instant(row, "at")),
+                requireNonNull(SqlTimes.instant(row, "at")),
                 row.getString("cause"),
                 row.getString("cause_id"),
                 from == null ? null : SagaStatus.valueOf(from),

@@ -60,14 +60,14 @@ final class PostgresSchedule implements Schedule {
             int i = 0;
             statement.setString(++i, properties.appId());
             statement.setString(++i, id);
-            PostgresOutbox.setTime(statement, ++i, due);
+            SqlTimes.setTime(statement, ++i, due);
             statement.setShort(++i, (short) Lane.of(pending.subject(), id));
             statement.setString(++i, pending.subject());
             statement.setBoolean(++i, pending.mustRoute());
             statement.setString(++i, message.exchange());
             statement.setString(++i, message.routingKey());
             statement.setString(++i, properties.type());
-            PostgresOutbox.setTime(statement, ++i, requireNonNull(properties.timestamp(), "timestamp"));
+            SqlTimes.setTime(statement, ++i, requireNonNull(properties.timestamp(), "timestamp"));
             statement.setString(++i, OutboxHeaders.withContentType(properties));
             statement.setString(++i, properties.correlationId());
             statement.setString(++i, properties.text(Correlation.TRACEPARENT));
@@ -95,11 +95,11 @@ final class PostgresSchedule implements Schedule {
             var look = floor.look();
             try (var statement = connection.prepareStatement(move)) {
                 statement.setInt(1, limit);
-                PostgresOutbox.setTime(statement, 2, look.from());
+                SqlTimes.setTime(statement, 2, look.from());
                 try (var row = statement.executeQuery()) {
                     row.next();
-                    var now = requireNonNull(PostgresSagaStore.instant(row, "looked_at"));
-                    var next = PostgresSagaStore.instant(row, "next_due");
+                    var now = requireNonNull(SqlTimes.instant(row, "looked_at"));
+                    var next = SqlTimes.instant(row, "next_due");
                     floor.found(look, now, next);
                     return new Moved(row.getInt("moved"), DueFloor.until(next, now));
                 }

@@ -113,10 +113,10 @@ final class PostgresServiceRecords implements ServiceRecords, ChangeRecords.Sour
     /** Returns none to a role whose grants are older than the table, so that its commands keep working. */
     List<String> lastingQueues() {
         return database.ask(
-                connection -> StoreInspection.strings(connection, MAY_READ, schema.in("{schema}.service_queue"))
+                connection -> SqlTexts.strings(connection, MAY_READ, schema.in("{schema}.service_queue"))
                                 .isEmpty()
                         ? List.<String>of()
-                        : StoreInspection.strings(connection, schema.in(LASTING)));
+                        : SqlTexts.strings(connection, schema.in(LASTING)));
     }
 
     /** Deletes a queue and its bindings. Returns false if no service has recorded it. */

@@ -199,7 +199,7 @@ final class PostgresSignal implements OutboxSignal {
         }
 
         private boolean hearOnPooled(Connection connection) throws SQLException {
-            if (isSession(connection))
+            if (Sessions.isSession(connection))
                 return listen(connection, database.longestLoan().toNanos());
             log.warn(
                     "connections to the database go through a pooler, so this instance cannot listen to others and finds"
@@ -246,15 +246,6 @@ final class PostgresSignal implements OutboxSignal {
             return Long.parseUnsignedLong(notification.getParameter(), 16);
         } catch (NumberFormatException e) {
             return ALL_LANES;
-        }
-    }
-
-    /** Returns false behind a pooler, which reports a process id of its own. */
-    static boolean isSession(Connection connection) throws SQLException {
-        try (var statement = connection.createStatement();
-                var row = statement.executeQuery("select pg_backend_pid()")) {
-            return row.next()
-                    && row.getInt(1) == connection.unwrap(PGConnection.class).getBackendPID();
         }
     }
 

@@ -182,7 +182,7 @@ public final class PostgresStore implements Store {
 
     @Override
     public Transactions transactions() {
-        return new JdbcTransactions(dataSource, () -> new HeldWrites(database.connect(), database.timeouts()));
+        return new JdbcTransactions(dataSource, () -> new HeldWrites(database.connect(), database.timeouts(), PostgresInbox::failureOfHeld));
     }
 
     @Override

@@ -69,7 +69,7 @@ final class PostgresUnfinished {
                 row.getString("type"),
                 OrderKey.realSubject(row.getString("subject")),
                 row.getString("destination"),
-                requireNonNull(UnhandledColumns.time(row, "since")),
+                requireNonNull(SqlTimes.instant(row, "since")),
                 finite(row),
                 row.getInt("attempts"),
                 row.getString("why"));
@@ -77,6 +77,6 @@ final class PostgresUnfinished {
 
     /** Returns null for 'infinity': the row waits for another one. */
     private static @Nullable Instant finite(ResultSet row) throws SQLException {
-        return "infinity".equals(row.getString("due")) ? null : UnhandledColumns.time(row, "due");
+        return "infinity".equals(row.getString("due")) ? null : SqlTimes.instant(row, "due");
     }
 }

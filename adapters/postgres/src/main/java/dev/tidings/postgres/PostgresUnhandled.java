@@ -167,7 +167,7 @@ final class PostgresUnhandled implements UnhandledMessages {
         int i = bindKey(statement, before, message);
         var key = message.key();
         if (key == null) statement.setNull(++i, Types.TIMESTAMP_WITH_TIMEZONE);
-        else PostgresOutbox.setTime(statement, ++i, key.time());
+        else SqlTimes.setTime(statement, ++i, key.time());
         var incoming = message.incoming();
         statement.setString(++i, StoredText.orNull(message.type()));
         statement.setString(++i, StoredText.orNull(message.subject()));

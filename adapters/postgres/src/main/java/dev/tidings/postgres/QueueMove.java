@@ -86,7 +86,7 @@ record QueueMove(Database database, Schema schema, Broker target) {
     }
 
     private Set<String> names(Connection connection, String sql) throws SQLException {
-        return Set.copyOf(StoreInspection.strings(connection, schema.in(sql)));
+        return Set.copyOf(SqlTexts.strings(connection, schema.in(sql)));
     }
 
     private @Nullable Row next(Connection connection, long queue, long id) throws SQLException {

@@ -72,7 +72,7 @@ final class ReadModelTables {
 
     private static String commonColumns(Connection connection, String before, String after) throws SQLException {
         try {
-            return StoreInspection.strings(connection, COMMON_COLUMNS, before, after).stream()
+            return SqlTexts.strings(connection, COMMON_COLUMNS, before, after).stream()
                     .collect(joining(", "));
         } catch (SQLException e) {
             throw notReady("Cannot compare " + before + " with " + after + ": " + e.getMessage(), e);
@@ -81,7 +81,7 @@ final class ReadModelTables {
 
     private static String checksum(Connection connection, String row, String table) throws SQLException {
         var sql = "select count(*) || '/' || coalesce(sum(hashtextextended(" + row + ", 0)::numeric), 0) from " + table;
-        return StoreInspection.strings(connection, sql).getFirst();
+        return SqlTexts.strings(connection, sql).getFirst();
     }
 
     private static long rowsOnlyIn(Connection connection, String columns, String one, String other)
@@ -89,7 +89,7 @@ final class ReadModelTables {
         var row = "row(" + columns + ")::text"; // a column may have a type without equality
         var sql = "select count(*) from (select " + row + " from " + one + " except all select " + row + " from "
                 + other + ") d";
-        return Long.parseLong(StoreInspection.strings(connection, sql).getFirst());
+        return Long.parseLong(SqlTexts.strings(connection, sql).getFirst());
     }
 
     /** Gives up after half a second if a reader locks a view, because other readers would queue behind this. */
@@ -99,9 +99,9 @@ final class ReadModelTables {
                 SwitchLocks.limitWaits(connection, WAIT_FOR_READERS.dividedBy(next.size()));
                 var view = each.getKey();
                 var table = each.getValue();
-                var columns = StoreInspection.strings(connection, COLUMNS_OF_VIEW, table, view, table, view)
+                var columns = SqlTexts.strings(connection, COLUMNS_OF_VIEW, table, view, table, view)
                         .getFirst();
-                var options = StoreInspection.strings(connection, OPTIONS_OF_VIEW, view)
+                var options = SqlTexts.strings(connection, OPTIONS_OF_VIEW, view)
                         .getFirst();
                 statement.execute(
                         "create or replace view " + view + options + " as select " + columns + " from " + table);

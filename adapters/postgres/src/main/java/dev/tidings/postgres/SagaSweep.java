@@ -53,7 +53,7 @@ final class SagaSweep implements PostgresRetention.Sweep {
         var emptied = new ArrayList<UUID>();
         int read = 0;
         try (var statement = transaction.prepareStatement(schema.in(NEXT))) {
-            PostgresOutbox.setTime(statement, 1, horizon);
+            SqlTimes.setTime(statement, 1, horizon);
             statement.setObject(2, last);
             statement.setObject(3, PostgresRetention.firstIdAt(horizon));
             statement.setInt(4, PAGE);

@@ -42,7 +42,7 @@ final class SagaTimerRows {
                             new Definition(rows.getString("name"), rows.getInt("version")),
                             rows.getLong("revision"),
                             StoredProgress.read(rows.getString("progress")),
-                            PostgresSagaStore.instant(rows, "due_at")));
+                            SqlTimes.instant(rows, "due_at")));
                 return all;
             }
         }

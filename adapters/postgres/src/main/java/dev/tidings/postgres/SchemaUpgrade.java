@@ -43,13 +43,13 @@ record SchemaUpgrade(Database database, Schema schema, int attempts, Duration pa
     /** See {@link PostgresStore#migrate()}. */
     void run() {
         var tables = new TablesCheck(schema);
-        if (database.ask(tables::latest) >= Migrations.LATEST) return;
+        if (database.ask(tables::latest) >= MigrationScripts.LATEST) return;
         database.ask(tables::requireFirstName);
         for (int attempt = 1; ; attempt++) {
             try {
                 int before = DatabaseOutage.ask(() -> database.transact(this::migratePatiently));
-                if (before < Migrations.LATEST)
-                    log.info("tables migrated: schema={} from={} to={}", schema.name(), before, Migrations.LATEST);
+                if (before < MigrationScripts.LATEST)
+                    log.info("tables migrated: schema={} from={} to={}", schema.name(), before, MigrationScripts.LATEST);
                 return;
             } catch (StoreException e) {
                 if (!(e.getCause() instanceof SQLException refusal)) throw e;
@@ -66,11 +66,11 @@ record SchemaUpgrade(Database database, Schema schema, int attempts, Duration pa
         int usual = connection.getNetworkTimeout();
         connection.setNetworkTimeout(Runnable::run, LONGEST_MILLIS);
         try (var statement = connection.createStatement()) {
-            statement.execute(Migrations.limits()); // a silent client must lose its turn
+            statement.execute(MigrationScripts.limits()); // a silent client must lose its turn
             statement.execute(schema.in(TAKE_TURN));
             int before = new TablesCheck(schema).latest(connection);
-            if (before < Migrations.LATEST)
-                for (var part : Migrations.parts(schema.name(), before)) statement.execute(part);
+            if (before < MigrationScripts.LATEST)
+                for (var part : MigrationScripts.parts(schema.name(), before)) statement.execute(part);
             return before;
         } finally {
             if (!connection.isClosed()) connection.setNetworkTimeout(Runnable::run, usual);
@@ -87,7 +87,7 @@ record SchemaUpgrade(Database database, Schema schema, int attempts, Duration pa
     }
 
     private String holders() {
-        var sessions = database.ask(connection -> StoreInspection.strings(connection, HOLDERS, schema.name()));
+        var sessions = database.ask(connection -> SqlTexts.strings(connection, HOLDERS, schema.name()));
         return sessions.isEmpty() ? "" : " (sessions that hold locks: pid " + String.join(", ", sessions) + ")";
     }
 

@@ -49,7 +49,7 @@ final class Sequences {
 
     /** Checks the sequences, unless the last check ran on the same server. */
     void checkIfAnother(Connection connection) throws SQLException {
-        long server = Long.parseLong(StoreInspection.strings(connection, SERVER).getFirst());
+        long server = Long.parseLong(SqlTexts.strings(connection, SERVER).getFirst());
         if (server != checkedServer) check(connection, server);
     }
 
@@ -63,7 +63,7 @@ final class Sequences {
     }
 
     private void check(Connection connection, long server) throws SQLException {
-        var raised = StoreInspection.strings(connection, schema.in(RAISE));
+        var raised = SqlTexts.strings(connection, schema.in(RAISE));
         if (!raised.isEmpty())
             log.warn(
                     "raised sequences that were behind their tables, as after a move or a restore: schema={} sequences={}",

@@ -14,4 +14,13 @@ final class Sessions {
     static @Nullable PGConnection of(Connection connection) throws SQLException {
         return connection.isWrapperFor(PGConnection.class) ? connection.unwrap(PGConnection.class) : null;
     }
+
+    /** Returns false behind a pooler, which reports a process id of its own. */
+    static boolean isSession(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement();
+                var row = statement.executeQuery("select pg_backend_pid()")) {
+            return row.next()
+                    && row.getInt(1) == connection.unwrap(PGConnection.class).getBackendPID();
+        }
+    }
 }

@@ -38,7 +38,7 @@ final class SqlArrays {
         return connection.createArrayOf(type, elements);
     }
 
-    /** Formats the same moment that {@link PostgresOutbox#setTime} binds. */
+    /** Formats the same moment that {@link SqlTimes#setTime} binds. */
     static String time(Instant time) {
         return TIME.format(time);
     }

@@ -28,7 +28,7 @@ final class Standby {
      * @throws SQLException if it cannot; the connection is then closed, so that the pool replaces it
      */
     static boolean discard(Connection connection) throws SQLException {
-        var answer = StoreInspection.strings(connection, "select current_setting('transaction_read_only')");
+        var answer = SqlTexts.strings(connection, "select current_setting('transaction_read_only')");
         if (!connection.getAutoCommit()) connection.rollback();
         if (!answer.equals(List.of("on"))) return false;
         connection.abort(Runnable::run);

@@ -14,8 +14,6 @@ import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.MessageHistory;
 import dev.tidings.spi.store.OutboxView;
 import dev.tidings.spi.store.PersonalKeys;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,55 +29,6 @@ import javax.sql.DataSource;
  * call those methods. Thread-safe; each method uses a connection while it runs.
  */
 public final class StoreInspection {
-
-    /** The tables of the migrations, without the inbox's daily partitions. */
-    private static final List<String> TABLES = List.of(
-            "outbox",
-            "outbox_lane",
-            "outbox_relay",
-            "outbox_floor",
-            "scheduled",
-            "inbox",
-            "inbox_rest",
-            "inbox_untimed",
-            "inbox_consumer",
-            "inbox_horizon",
-            "unhandled",
-            "saga",
-            "saga_transition",
-            "saga_participation",
-            "subscription_pause",
-            "message_history",
-            "announcement",
-            "event_stream",
-            "event",
-            "event_appended",
-            "event_projection",
-            "event_definition",
-            "event_projector",
-            "event_parked",
-            "event_tag",
-            "event_state",
-            "personal_key",
-            "instance_trouble",
-            "recurrence",
-            "service_queue",
-            "service_binding",
-            "service_publication",
-            "service_saga_step",
-            "operator_job",
-            "operator_job_letters",
-            "operator_audit",
-            "saga_wait",
-            "saga_event",
-            "saga_wait_step",
-            "service_instance",
-            "service_trend",
-            "service_revision",
-            "service_declaration",
-            "service_link",
-            "service_dropped",
-            PostgresBrokerNotes.TABLE);
 
     /** Omits names that no {@link Schema} can have, because they belong to other programs. */
     private static final String SCHEMAS = """
@@ -132,7 +81,7 @@ public final class StoreInspection {
 
     /** Returns the names of all schemas in this database that have an outbox. */
     public static List<String> schemas(DataSource dataSource) {
-        return new Database(dataSource).ask(connection -> strings(connection, SCHEMAS));
+        return new Database(dataSource).ask(connection -> SqlTexts.strings(connection, SCHEMAS));
     }
 
     public String schema() {
@@ -141,7 +90,7 @@ public final class StoreInspection {
 
     /** Returns the tables of the migrations, without the inbox's daily partitions. */
     public static List<String> tables() {
-        return TABLES;
+        return StoreTables.ALL;
     }
 
     /** Returns the {@link #tables()} that do not exist. The other methods need all of them. */
@@ -163,7 +112,7 @@ public final class StoreInspection {
      * another client after each transaction.
      */
     public boolean isPooled() {
-        return DatabaseOutage.ask(() -> database.borrow(connection -> !PostgresSignal.isSession(connection)));
+        return DatabaseOutage.ask(() -> database.borrow(connection -> !Sessions.isSession(connection)));
     }
 
     public OutboxView outbox() {
@@ -254,13 +203,13 @@ public final class StoreInspection {
     /** Returns the lasting queues that services have recorded, and those whose messages the inbox remembers. */
     public Set<String> consumers() {
         var queues = new TreeSet<>(new PostgresServiceRecords(database, schema).lastingQueues());
-        queues.addAll(database.ask(connection -> strings(connection, schema.in(CONSUMERS))));
+        queues.addAll(database.ask(connection -> SqlTexts.strings(connection, schema.in(CONSUMERS))));
         return queues;
     }
 
     /** Returns the queues whose messages were handled in the last week. */
     public Set<String> busyConsumers() {
-        return database.ask(connection -> new TreeSet<>(strings(connection, schema.in(BUSY_CONSUMERS))));
+        return database.ask(connection -> new TreeSet<>(SqlTexts.strings(connection, schema.in(BUSY_CONSUMERS))));
     }
 
     /** Returns whether a service has ever subscribed with this inbox. */
@@ -285,16 +234,5 @@ public final class StoreInspection {
                 return days;
             }
         });
-    }
-
-    static List<String> strings(Connection connection, String sql, String... arguments) throws SQLException {
-        try (var statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < arguments.length; i++) statement.setString(i + 1, arguments[i]);
-            var strings = new ArrayList<String>();
-            try (var rows = statement.executeQuery()) {
-                while (rows.next()) strings.add(rows.getString(1));
-            }
-            return strings;
-        }
     }
 }

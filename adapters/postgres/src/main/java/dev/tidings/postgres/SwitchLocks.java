@@ -20,7 +20,7 @@ final class SwitchLocks {
 
     /** Sets the limits for the rest of the transaction. */
     static void limitWaits(Connection connection, Duration forEachLock) throws SQLException {
-        StoreInspection.strings(
+        SqlTexts.strings(
                 connection, LIMIT_WAITS, Math.clamp(forEachLock.toMillis(), 1, Integer.MAX_VALUE) + "ms");
     }
 

@@ -52,7 +52,7 @@ final class TablesCheck {
     /** @throws ConfigurationException if something is missing; the message says what to do */
     void run(Connection connection) throws SQLException {
         var missing = missing(connection);
-        if (missing.size() == StoreInspection.tables().size())
+        if (missing.size() == StoreTables.ALL.size())
             throw new MissingTablesException("There are no tables of Tidings in schema " + schema.name()
                     + ". Call PostgresStore.migrate(), run the SQL that `./tidings schema --schema " + schema.name()
                     + "` prints, or configure the schema that has the tables.");
@@ -60,9 +60,9 @@ final class TablesCheck {
         requireFirstName(connection);
         requireRights(connection);
         int version = version(connection);
-        if (version < Migrations.LATEST)
+        if (version < MigrationScripts.LATEST)
             throw new MissingTablesException("Schema " + schema.name() + " has the tables of migration " + version
-                    + ", and this version of Tidings needs " + Migrations.LATEST
+                    + ", and this version of Tidings needs " + MigrationScripts.LATEST
                     + ". Run the SQL that `./tidings schema --schema " + schema.name() + " --after " + version
                     + "` prints.");
         if (!missing.isEmpty())
@@ -77,7 +77,7 @@ final class TablesCheck {
      * @return true
      */
     boolean requireFirstName(Connection connection) throws SQLException {
-        var paths = StoreInspection.strings(connection, schema.in(FunctionPaths.FORMER_NAME));
+        var paths = SqlTexts.strings(connection, schema.in(FunctionPaths.FORMER_NAME));
         if (paths.isEmpty()) return true;
         throw new ConfigurationException("Schema " + schema.name() + " was renamed, and its functions still look for"
                 + " their tables in " + paths.getFirst() + ". Give the schema its former name.");
@@ -85,20 +85,20 @@ final class TablesCheck {
 
     /** Returns the number of the last migration that has run; 0 without tables. */
     int latest(Connection connection) throws SQLException {
-        return missing(connection).size() == StoreInspection.tables().size() ? 0 : version(connection);
+        return missing(connection).size() == StoreTables.ALL.size() ? 0 : version(connection);
     }
 
     List<String> missing(Connection connection) throws SQLException {
-        var there = StoreInspection.strings(connection, TABLES_THERE, schema.name());
-        return StoreInspection.tables().stream()
+        var there = SqlTexts.strings(connection, TABLES_THERE, schema.name());
+        return StoreTables.ALL.stream()
                 .filter(table -> !there.contains(table))
                 .toList();
     }
 
     /** Returns the number of the last migration that has run; 0 if it is unknown. */
     private int version(Connection connection) throws SQLException {
-        var marks = StoreInspection.strings(connection, VERSION_MARKS, schema.name());
-        if (!marks.contains("store_version")) return marks.isEmpty() ? 0 : Migrations.FORMAT_1;
+        var marks = SqlTexts.strings(connection, VERSION_MARKS, schema.name());
+        if (!marks.contains("store_version")) return marks.isEmpty() ? 0 : MigrationScripts.FORMAT_1;
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery(schema.in("select {schema}.store_version()"))) {
             return row.next() ? row.getInt(1) : 0;
@@ -116,21 +116,21 @@ final class TablesCheck {
 
     private void requireRights(Connection connection) throws SQLException {
         var denied = new ArrayList<String>();
-        var needed = new ArrayList<>(StoreInspection.tables());
+        var needed = new ArrayList<>(StoreTables.ALL);
         needed.removeAll(PostgresServiceRecords.TABLES);
         needed.removeAll(PostgresTrends.TABLES);
         needed.removeAll(PostgresChanges.TABLES);
         needed.remove(PostgresBrokerNotes.TABLE);
         try (var statement = connection.prepareStatement(schema.in(NOT_ALLOWED))) {
             statement.setArray(1, SqlArrays.of(connection, "text", needed, table -> table));
-            statement.setArray(2, SqlArrays.of(connection, "text", Migrations.functions(), function -> function));
+            statement.setArray(2, SqlArrays.of(connection, "text", MigrationScripts.functions(), function -> function));
             try (var rows = statement.executeQuery()) {
                 while (rows.next()) denied.add(rows.getString(1));
             }
         }
         if (!denied.isEmpty())
             throw notAllowed(
-                    StoreInspection.strings(connection, "select current_user").getFirst(),
+                    SqlTexts.strings(connection, "select current_user").getFirst(),
                     String.join(", ", denied) + " in schema " + schema.name());
     }
 

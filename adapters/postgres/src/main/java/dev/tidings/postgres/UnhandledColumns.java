@@ -8,8 +8,6 @@ import dev.tidings.internal.deadletter.UnhandledViews.FailureRow;
 import dev.tidings.internal.deadletter.UnhandledViews.MessageRow;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of {@code unhandled} for people, without those that may be large. */
@@ -35,18 +33,13 @@ final class UnhandledColumns {
     }
 
     static @Nullable LastFailure failure(ResultSet row) throws SQLException {
-        var last = time(row, "last_failure");
+        var last = SqlTimes.instant(row, "last_failure");
         if (last == null) return null;
         return new FailureRow(
                 row.getString("reason"),
                 row.getString("detail"),
                 row.getString("exception"),
-                requireNonNull(time(row, "first_failure")),
+                requireNonNull(SqlTimes.instant(row, "first_failure")),
                 last);
-    }
-
-    static @Nullable Instant time(ResultSet row, String column) throws SQLException {
-        var time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 }

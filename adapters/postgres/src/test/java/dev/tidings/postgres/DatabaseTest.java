@@ -1,6 +1,6 @@
 package dev.tidings.postgres;
 
-import static dev.tidings.postgres.StoreInspection.strings;
+import static dev.tidings.postgres.SqlTexts.strings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;

@@ -66,7 +66,7 @@ class EmbeddedQueuesContractTest
                 admin.rebind(names.topology().bindings(), Set.of());
                 return requireNonNull(admin.depthOf(names.queue()));
             });
-            await().until(() -> StoreInspection.strings(
+            await().until(() -> SqlTexts.strings(
                             slow, "select pattern from tidings_broker.binding where exchange = ?", names.exchange())
                     .isEmpty());
             slow.commit();

@@ -139,7 +139,7 @@ class ListeningTest {
         pooled.answer(
                 "close",
                 () -> channelsAtReturn.add(
-                        StoreInspection.strings(pooled.connection(), "select pg_listening_channels()")));
+                        SqlTexts.strings(pooled.connection(), "select pg_listening_channels()")));
         listen(signal(null));
 
         advanceUntil(Duration.ofSeconds(1), () -> heard.get() > 1);

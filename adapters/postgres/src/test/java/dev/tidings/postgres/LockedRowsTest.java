@@ -236,7 +236,7 @@ class LockedRowsTest {
 
             log.hold(batch, Objects.requireNonNull(lease));
 
-            assertThat(StoreInspection.strings(batch, "show idle_in_transaction_session_timeout"))
+            assertThat(SqlTexts.strings(batch, "show idle_in_transaction_session_timeout"))
                     .containsExactly("6min");
         }
     }

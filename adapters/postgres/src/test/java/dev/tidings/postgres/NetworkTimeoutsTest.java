@@ -88,7 +88,7 @@ class NetworkTimeoutsTest {
             connection.commit();
             return null;
         });
-        var lent = new HeldWrites(session.pool().getConnection(), timeouts);
+        var lent = new HeldWrites(session.pool().getConnection(), timeouts, LastWrites::failure);
         lent.setAutoCommit(false);
         LastWrites.held(lent, () -> {
             requireNonNull(HeldWrites.of(lent)).add("select 1", (statement, before) -> before, () -> "any");

@@ -184,7 +184,7 @@ interface PlansContract {
     @Tag("sample")
     default void functions_that_read_tables_have_planner_hints() throws SQLException {
         GrownTables.small(pool(), "hinted");
-        var names = new TreeSet<>(Migrations.functions());
+        var names = new TreeSet<>(MigrationScripts.functions());
         try (var connection = pool().getConnection();
                 var statement = connection.createStatement();
                 var rows = statement.executeQuery("""

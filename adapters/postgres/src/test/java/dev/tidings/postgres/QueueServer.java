@@ -37,7 +37,7 @@ final class QueueServer implements BrokerFixture, AutoCloseable {
     public void dropConnections() {
         new Database(pool)
                 .ask(connection ->
-                        StoreInspection.strings(connection, "delete from tidings_broker.session returning id::text"));
+                        SqlTexts.strings(connection, "delete from tidings_broker.session returning id::text"));
     }
 
     @Override

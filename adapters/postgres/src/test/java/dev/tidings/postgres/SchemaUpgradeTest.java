@@ -9,7 +9,6 @@ import dev.tidings.UnavailableException;
 import dev.tidings.fixtures.Checkout;
 import dev.tidings.spi.store.KeptProgress;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,7 +52,7 @@ class SchemaUpgradeTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 6, 14})
     void a_script_for_other_tables_names_the_right_one(int after) {
-        assertThatThrownBy(() -> world.execute(Migrations.statements(world.schema(), after)))
+        assertThatThrownBy(() -> world.execute(MigrationScripts.statements(world.schema(), after)))
                 .hasMessageContainingAll("is at migration 5", "--after 5");
     }
 
@@ -62,7 +61,7 @@ class SchemaUpgradeTest {
     void a_script_says_that_the_tables_were_dropped(int after) throws Exception {
         world.execute("drop table {schema}.outbox cascade");
 
-        assertThatThrownBy(() -> world.execute(Migrations.statements(world.schema(), after)))
+        assertThatThrownBy(() -> world.execute(MigrationScripts.statements(world.schema(), after)))
                 .hasMessageContaining("Restore them.");
     }
 

@@ -80,7 +80,7 @@ class SearchPathTest {
         world.execute("alter schema {schema} rename to {schema}_app");
         var renamed = world.schema() + "_app";
 
-        assertThatThrownBy(() -> world.execute(Migrations.statements(renamed, 14)))
+        assertThatThrownBy(() -> world.execute(MigrationScripts.statements(renamed, 14)))
                 .hasMessageContainingAll("was renamed", "tables in " + world.schema() + ".");
         assertThatThrownBy(PostgresStore.of(world.dataSource(), renamed)::verify)
                 .hasMessageContaining("was renamed");
@@ -98,7 +98,7 @@ class SearchPathTest {
                 create schema {schema}; create schema {schema}_next authorization pg_monitor;
                 set local role pg_monitor; set local search_path to {schema}_next"""));
 
-            assertThatThrownBy(() -> statement.execute(Migrations.statements(world.schema(), 0)))
+            assertThatThrownBy(() -> statement.execute(MigrationScripts.statements(world.schema(), 0)))
                     .hasMessageContaining("permission denied for schema " + world.schema());
             connection.rollback();
         }

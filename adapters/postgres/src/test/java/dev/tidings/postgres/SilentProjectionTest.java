@@ -36,7 +36,7 @@ class SilentProjectionTest {
     }
 
     private static String ask(Transaction tx, String sql) throws SQLException {
-        return StoreInspection.strings(tx.connection(), sql).getFirst();
+        return SqlTexts.strings(tx.connection(), sql).getFirst();
     }
 
     private void staySilentUntilTheSessionEnds(Transaction tx) throws SQLException {

@@ -114,7 +114,7 @@ class SkippedEventsTest {
         var connection = DriverManager.getConnection(
                 server.jdbcUrl().replaceFirst("[^/]+$", "postgres"), server.user(), server.password());
         connection.setAutoCommit(false);
-        StoreInspection.strings(connection, "select pg_current_xact_id()");
+        SqlTexts.strings(connection, "select pg_current_xact_id()");
         return connection;
     }
 

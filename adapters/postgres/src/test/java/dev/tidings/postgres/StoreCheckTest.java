@@ -51,13 +51,13 @@ class StoreCheckTest {
 
     @Test
     void the_start_names_the_missing_migrations() throws SQLException {
-        for (int last = 1; last < Migrations.LATEST; last++) {
+        for (int last = 1; last < MigrationScripts.LATEST; last++) {
             world.execute("drop schema {schema} cascade");
             world.execute(scriptUpTo(last));
 
             assertThatThrownBy(() -> start(world.store()))
                     .isInstanceOf(MissingTablesException.class)
-                    .hasMessageContainingAll("migration " + last, "needs " + Migrations.LATEST, "--after " + last);
+                    .hasMessageContainingAll("migration " + last, "needs " + MigrationScripts.LATEST, "--after " + last);
 
             world.execute(Migrations.script(world.schema(), last));
             assertThatCode(() -> start(world.store())).doesNotThrowAnyException();
@@ -95,7 +95,7 @@ class StoreCheckTest {
     @Test
     void tables_of_a_newer_version_are_accepted() throws SQLException {
         world.execute("create or replace function {schema}.store_version() returns int language sql immutable as"
-                + " 'select " + (Migrations.LATEST + 1) + "'");
+                + " 'select " + (MigrationScripts.LATEST + 1) + "'");
 
         assertThatCode(() -> start(world.store())).doesNotThrowAnyException();
     }

@@ -66,7 +66,7 @@ class UpgradedRightsTest {
     }
 
     private static List<String> rights(Connection owner, String role, String table) throws SQLException {
-        return StoreInspection.strings(
+        return SqlTexts.strings(
                 owner,
                 "select r from unnest(array['select', 'insert', 'update', 'delete']) r"
                         + " where has_table_privilege(?::name, 'tidings.' || ?, r)",

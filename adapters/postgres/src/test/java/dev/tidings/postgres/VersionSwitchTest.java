@@ -221,7 +221,7 @@ class VersionSwitchTest {
             session.answer(
                     "commit",
                     () -> limits.addAll(
-                            StoreInspection.strings(session.connection(), "show idle_in_transaction_session_timeout")));
+                            SqlTexts.strings(session.connection(), "show idle_in_transaction_session_timeout")));
 
             switchOn(session);
 
@@ -247,7 +247,7 @@ class VersionSwitchTest {
 
     private Connection batchOf(String version) throws SQLException {
         var batch = begin(schema);
-        StoreInspection.strings(
+        SqlTexts.strings(
                 batch, "select name from " + schema.name() + ".event_projection where name = ? for update", version);
         return batch;
     }
