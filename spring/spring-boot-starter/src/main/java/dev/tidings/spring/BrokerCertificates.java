@@ -3,7 +3,6 @@ package dev.tidings.spring;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleKey;
-import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.context.ApplicationContext;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.StringUtils;
 
 /** The certificates for TLS to the broker. Each supplier returns the current ones, and has worked once at the start. */
@@ -38,37 +35,18 @@ final class BrokerCertificates {
         if (!StringUtils.hasText(ssl.keyStore())
                 && !StringUtils.hasText(ssl.trustStore())
                 && !StringUtils.hasText(ssl.algorithm())) return null;
-        return tried(SSL, "Correct its stores, their passwords and its algorithm.", () -> ofStores(ssl));
+        return BrokerBundles.tried(SSL, "Correct its stores, their passwords and its algorithm.", () -> ofStores(ssl));
     }
 
     /** @param key the property that names the bundle */
     Supplier<SSLContext> ofBundle(String key, String name) {
-        var bundle = bundle(key, name);
+        var bundle = BrokerBundles.bundle(context, key, name);
         if (bundle.get().getOptions().isSpecified())
             log.warn(
                     "the options of SSL bundle {} do not apply to the broker. Set jdk.tls.client.protocols and"
                             + " jdk.tls.client.cipherSuites instead",
                     name);
         return () -> bundle.get().createSslContext();
-    }
-
-    /** @param key the property that names the bundle */
-    Supplier<SslBundle> bundle(String key, String name) {
-        var bundles = context.getBeanProvider(SslBundles.class).getIfAvailable();
-        List<String> names = bundles == null ? List.of() : bundles.getBundleNames();
-        if (bundles == null || !names.contains(name))
-            throw new InvalidPropertyException(
-                    key,
-                    "is '" + name + "', which does not exist",
-                    "Define it below spring.ssl.bundle" + (names.isEmpty() ? "." : ", or use one of " + names + "."));
-        // Without a handler, Boot warns that a reload has no effect.
-        bundles.addBundleUpdateHandler(
-                name, updated -> log.info("SSL bundle {} reloaded; the next connection to the broker uses it", name));
-        var unused = tried(
-                key,
-                "Correct the bundle " + name + ".",
-                () -> bundles.getBundle(name).createSslContext());
-        return () -> bundles.getBundle(name);
     }
 
     void warnOfDisabledChecks(SpringRabbitProperties.Ssl ssl) {
@@ -95,18 +73,6 @@ final class BrokerCertificates {
                     SSL + "." + name,
                     "cannot be read: " + e.getMessage(),
                     "Begin it with file: or classpath:, and check " + name + "-password and " + name + "-type.");
-        }
-    }
-
-    private static Supplier<SSLContext> tried(String key, String remedy, Supplier<SSLContext> supplier) {
-        try {
-            var unused = supplier.get();
-            return supplier;
-        } catch (IllegalStateException | IllegalArgumentException e) {
-            // Only the class: an error about a key in PEM format can quote the key.
-            var cause = NestedExceptionUtils.getMostSpecificCause(e);
-            throw new InvalidPropertyException(
-                    key, "gives no SSLContext: " + cause.getClass().getName(), remedy);
         }
     }
 }

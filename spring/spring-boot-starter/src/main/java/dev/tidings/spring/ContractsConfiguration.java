@@ -31,7 +31,7 @@ class ContractsConfiguration {
         @Bean
         @ConditionalOnMissingBean
         AsyncApiEndpoint tidingsAsyncApiEndpoint(
-                TidingsAutoConfiguration.Declarations declarations,
+                Declarations declarations,
                 MessageFormat format,
                 Environment environment,
                 ObjectProvider<Broker> brokers) {

@@ -1,7 +1,7 @@
 package dev.tidings.spring;
 
 import dev.tidings.spi.Broker;
-import dev.tidings.spring.TidingsAutoConfiguration.Declarations;
+import dev.tidings.spring.Declarations;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;

@@ -17,7 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** The entities of one JPA transaction. Load this class only if the application has JPA. */
 record PersistenceContext(EntityManager manager) {
 
-    private static final boolean HAS_HIBERNATE = SpringTransaction.isPresent("org.hibernate.Session");
+    private static final boolean HAS_HIBERNATE = ClassPath.has("org.hibernate.Session");
 
     /** Returns null unless this manager has begun a JPA transaction on this thread. */
     static @Nullable PersistenceContext of(TransactionManager transactions) {

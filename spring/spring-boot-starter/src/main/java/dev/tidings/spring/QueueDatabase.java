@@ -37,7 +37,7 @@ record QueueDatabase(DataSource pool, boolean isOwn) implements AutoCloseable {
         if (!url.startsWith("jdbc:postgresql:"))
             throw new InvalidPropertyException(
                     URL, "is no URL of PostgreSQL", "Set it to jdbc:postgresql://host:5432/database.");
-        if (!SpringTransaction.isPresent("org.springframework.boot.jdbc.DataSourceBuilder"))
+        if (!ClassPath.has("org.springframework.boot.jdbc.DataSourceBuilder"))
             throw new InvalidPropertyException(URL, "needs a pool of connections", "Add spring-boot-starter-jdbc.");
         var pool = DataSourceBuilder.create()
                 .url(url)

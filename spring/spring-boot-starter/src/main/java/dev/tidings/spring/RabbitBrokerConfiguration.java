@@ -37,7 +37,7 @@ class RabbitBrokerConfiguration {
         boolean hasMoved = !settings.existingQueues().isEmpty()
                 || !settings.existingExchanges().isEmpty()
                 || !events.all().isEmpty();
-        return hasMoved && SpringTransaction.isPresent("org.springframework.amqp.rabbit.core.RabbitAdmin")
+        return hasMoved && ClassPath.has("org.springframework.amqp.rabbit.core.RabbitAdmin")
                 ? KeptDeclarations.before(broker, context, !StringUtils.hasText(settings.uri()))
                 : broker;
     }

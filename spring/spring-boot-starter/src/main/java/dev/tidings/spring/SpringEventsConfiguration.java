@@ -33,7 +33,7 @@ class SpringEventsConfiguration {
     @Bean
     @ConditionalOnMissingBean(SpringEvents.class)
     UnpublishedEvents tidingsUnpublishedEvents(
-            ObjectProvider<TidingsAutoConfiguration.Declarations> declarations, TidingsProperties properties) {
+            ObjectProvider<Declarations> declarations, TidingsProperties properties) {
         return new UnpublishedEvents(() -> declarations.getObject().handled(), properties.localEvents());
     }
 

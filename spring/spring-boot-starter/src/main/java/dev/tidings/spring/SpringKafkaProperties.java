@@ -141,7 +141,7 @@ final class SpringKafkaProperties {
         }
 
         private void bundle(String name) {
-            values.putAll(KafkaBundle.properties(new BrokerCertificates(context).bundle(prefix + "ssl.bundle", name)));
+            values.putAll(KafkaBundle.properties(BrokerBundles.bundle(context, prefix + "ssl.bundle", name)));
         }
 
         private String fileOf(String key, String location) {

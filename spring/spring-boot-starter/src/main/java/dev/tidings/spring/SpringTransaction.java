@@ -25,15 +25,14 @@ import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
-import org.springframework.util.ClassUtils;
 
 /** The adapter between one Spring transaction and its owner. It belongs to the thread of the transaction. */
 final class SpringTransaction
         implements TransactionSynchronization, OwnedTransaction.Framework, Supplier<OwnedTransaction> {
 
-    private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
-    static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
-            && isPresent("jakarta.persistence.EntityManager");
+    private static final boolean HAS_JDBC = ClassPath.has("org.springframework.jdbc.datasource.ConnectionHolder");
+    static final boolean HAS_JPA = ClassPath.has("org.springframework.orm.jpa.EntityManagerHolder")
+            && ClassPath.has("jakarta.persistence.EntityManager");
 
     private final TransactionStatus status;
     private final boolean needsFlush;
@@ -51,10 +50,6 @@ final class SpringTransaction
         this.needsFlush = needsFlush(manager);
         this.connection = HAS_JDBC && !status.isReadOnly() ? TransactionConnection.track(status, owner) : null;
         this.entities = HAS_JPA ? PersistenceContext.of(manager) : null;
-    }
-
-    static boolean isPresent(String type) {
-        return ClassUtils.isPresent(type, SpringTransaction.class.getClassLoader());
     }
 
     /** False for plain JDBC, whose flush would reach the persistence contexts of other managers. */

@@ -10,7 +10,6 @@ import dev.tidings.Transaction;
 import dev.tidings.Upcaster;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.Projection;
-import dev.tidings.internal.saga.SagaOutline;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageContracts;
@@ -21,8 +20,6 @@ import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -166,28 +163,6 @@ public final class TidingsAutoConfiguration {
                         customizers.orderedStream().toList(),
                         SubscriptionSettings.of(properties.subscriptions(), context.getEnvironment())),
                 sagas);
-    }
-
-    /** The message types, subscriptions and sagas of the application. */
-    record Declarations(
-            EventClasses events,
-            List<Class<?>> types,
-            Collection<Subscription> subscriptions,
-            Collection<Saga<?>> sagas) {
-
-        ApplicationMessages messages(String application) {
-            return new ApplicationMessages(application, events.types(), types, handled());
-        }
-
-        Collection<Class<?>> handled() {
-            var handled = new LinkedHashSet<Class<?>>();
-            for (var subscription : subscriptions) handled.addAll(subscription.handled());
-            for (var saga : sagas) {
-                handled.add(saga.startEvent());
-                handled.addAll(new SagaOutline(saga).awaited());
-            }
-            return handled;
-        }
     }
 
     @Bean

@@ -123,7 +123,7 @@ record TidingsProperties(
         }
 
         static boolean hasAmqpClient() {
-            return SpringTransaction.isPresent("com.rabbitmq.client.ConnectionFactory");
+            return ClassPath.has("com.rabbitmq.client.ConnectionFactory");
         }
 
         /** Hides the credentials. */
