@@ -1,18 +1,24 @@
 package dev.tidings.internal.publish;
 
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.PendingMessage;
+import java.util.HashMap;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a message's key only to a broker that asks for it, because older wrappers intercept only the plain publish. */
 public final class KeyedPublish {
 
+    /** The key of a message without a subject, which follows an earlier one of its transaction. */
+    public static final String ORDER_HEADER = "tidings-order";
+
     private KeyedPublish() {}
 
     public static CompletionStage<PublishOutcome> to(Broker broker, PendingMessage given) {
-        var pending = TransactionOrder.onWire(given);
+        var pending = onWire(given);
         return broker.capabilities().contains(Broker.Capability.KEYS)
                 ? broker.publish(pending.message(), keyOf(pending), pending.mustRoute())
                 : broker.publish(pending.message());
@@ -26,5 +32,22 @@ public final class KeyedPublish {
     static boolean isForSaga(PendingMessage pending) {
         var message = pending.message();
         return message.exchange().isEmpty() && ReturnAddress.isQueue(message.routingKey());
+    }
+
+    /** Returns the message as it goes to the broker. */
+    private static PendingMessage onWire(PendingMessage pending) {
+        var key = OrderKey.in(pending.subject());
+        if (key == null) return pending;
+        var message = pending.message();
+        var headers = new HashMap<>(message.properties().headers());
+        headers.put(ORDER_HEADER, key);
+        return new PendingMessage(
+                new OutgoingMessage(
+                        message.exchange(),
+                        message.routingKey(),
+                        message.properties().headers(headers),
+                        message.body()),
+                key,
+                pending.mustRoute());
     }
 }

@@ -3,11 +3,9 @@ package dev.tidings.internal.publish;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.internal.transaction.PostgresDriver;
-import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * all share a lane, a partition, and a line in an ordered consumer. Not thread-safe.
  */
 public final class TransactionOrder {
-    public static final String HEADER = "tidings-order";
+    public static final String HEADER = KeyedPublish.ORDER_HEADER;
 
     private @Nullable String key;
     private @Nullable JoinedConnection joined;
@@ -49,23 +47,6 @@ public final class TransactionOrder {
         if (key != null) return new PendingMessage(pending.message(), OrderKey.asSubject(key), pending.mustRoute());
         key = pending.message().properties().messageId();
         return pending;
-    }
-
-    /** Returns the message as it goes to the broker. */
-    static PendingMessage onWire(PendingMessage pending) {
-        var key = OrderKey.in(pending.subject());
-        if (key == null) return pending;
-        var message = pending.message();
-        var headers = new HashMap<>(message.properties().headers());
-        headers.put(HEADER, key);
-        return new PendingMessage(
-                new OutgoingMessage(
-                        message.exchange(),
-                        message.routingKey(),
-                        message.properties().headers(headers),
-                        message.body()),
-                key,
-                pending.mustRoute());
     }
 
     /** Returns the line of a received message that has no subject, or null. */
