@@ -20,9 +20,9 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Applications on one in-memory broker. They are closed after the test. */
-final class Applications implements AfterEachCallback {
+public final class Applications implements AfterEachCallback {
 
-    static final String QUEUE = "email.user.created.queue";
+    public static final String QUEUE = "email.user.created.queue";
 
     private final InMemoryBroker broker = InMemoryBroker.create();
     private final List<Tidings> started = new CopyOnWriteArrayList<>();
@@ -32,18 +32,18 @@ final class Applications implements AfterEachCallback {
         started.forEach(Tidings::close);
     }
 
-    InMemoryBroker broker() {
+    public InMemoryBroker broker() {
         return broker;
     }
 
-    Tidings.Builder builder() {
+    public Tidings.Builder builder() {
         return Tidings.builder()
                 .source("urn:test:service")
                 .broker(broker.connect())
                 .format(CloudEventsJson.format());
     }
 
-    Tidings start(UnaryOperator<Tidings.Builder> settings) {
+    public Tidings start(UnaryOperator<Tidings.Builder> settings) {
         var tidings = settings.apply(builder()).build();
         started.add(tidings);
         tidings.start();
@@ -51,7 +51,7 @@ final class Applications implements AfterEachCallback {
     }
 
     /** Returns the parked messages, earlier ones included. */
-    BlockingQueue<Delivery> deadLetters() {
+    public BlockingQueue<Delivery> deadLetters() {
         var dead = new LinkedBlockingQueue<Delivery>();
         var client = broker.connect();
         client.start();
@@ -64,7 +64,7 @@ final class Applications implements AfterEachCallback {
         publishRaw(MessageProperties.none(), body);
     }
 
-    void publishRaw(MessageProperties properties, byte[] body) {
+    public void publishRaw(MessageProperties properties, byte[] body) {
         try (var client = broker.connect()) {
             client.start();
             client.declare(Topology.empty());
@@ -76,7 +76,7 @@ final class Applications implements AfterEachCallback {
         return String.valueOf(dead.message().properties().text(DeadLetterHeaders.REASON));
     }
 
-    static <T> T take(BlockingQueue<T> queue) {
+    public static <T> T take(BlockingQueue<T> queue) {
         return await().until(queue::poll, Objects::nonNull);
     }
 }

@@ -4,4 +4,4 @@ import dev.tidings.EventType;
 import dev.tidings.Subject;
 
 @EventType("email.sent")
-record EmailSent(@Subject String userId) {}
+public record EmailSent(@Subject String userId) {}

@@ -12,13 +12,13 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /** A PostgreSQL server with a table of mails and a connection pool. It can restart on the same port. */
-final class PooledDatabase implements AutoCloseable {
+public final class PooledDatabase implements AutoCloseable {
 
     private final Path directory;
     private final HikariDataSource pool;
     private EmbeddedDatabase server;
 
-    PooledDatabase(Path directory) throws SQLException {
+    public PooledDatabase(Path directory) throws SQLException {
         this.directory = directory;
         server = EmbeddedDatabase.at(directory)
                 .programs(SharedPrograms.POSTGRESQL)
@@ -41,7 +41,7 @@ final class PooledDatabase implements AutoCloseable {
         return server.jdbcUrl() + "?user=" + server.user() + "&password=" + server.password();
     }
 
-    DataSource pool() {
+    public DataSource pool() {
         return pool;
     }
 
@@ -57,14 +57,14 @@ final class PooledDatabase implements AutoCloseable {
                 .start();
     }
 
-    void run(String sql) throws SQLException {
+    public void run(String sql) throws SQLException {
         try (var connection = pool.getConnection();
                 var statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    long count(String sql) throws SQLException {
+    public long count(String sql) throws SQLException {
         try (var connection = pool.getConnection();
                 var statement = connection.createStatement();
                 var row = statement.executeQuery(sql)) {

@@ -11,20 +11,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** The messages of the tests of requests. */
-final class Pricing {
+public final class Pricing {
 
-    static final String QUEUE = "pricing.quotes.queue";
+    public static final String QUEUE = "pricing.quotes.queue";
 
     /** The timeout of a request that must end for another reason. */
-    static final Duration PATIENT = Patience.OF_CONTRACTS;
+    public static final Duration PATIENT = Patience.OF_CONTRACTS;
 
     private Pricing() {}
 
     @CommandType("pricing.ask-quote")
-    record AskQuote(String article) implements Command<Quote> {}
+    public record AskQuote(String article) implements Command<Quote> {}
 
     @ReplyType("pricing.quote")
-    record Quote(@Subject String article, int cents) {}
+    public record Quote(@Subject String article, int cents) {}
 
     /** Makes a call that blocks on a thread of its own. */
     @SuppressWarnings("CatchingUnchecked") // the test looks at it

@@ -4,4 +4,4 @@ import dev.tidings.EventType;
 import dev.tidings.Subject;
 
 @EventType("user.created")
-record UserCreated(@Subject String userId, String email) {}
+public record UserCreated(@Subject String userId, String email) {}

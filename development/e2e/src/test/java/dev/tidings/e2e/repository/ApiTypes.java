@@ -1,0 +1,62 @@
+package dev.tidings.e2e.repository;
+
+import dev.tidings.fixtures.Checkout;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The types that programs may use: the public and protected ones outside {@code internal} packages. */
+final class ApiTypes {
+
+    private static final Pattern ARTIFACT = Pattern.compile("<artifactId>tidings-([\\w-]+)<");
+
+    private ApiTypes() {}
+
+    /** Returns the libraries in the BOM. The tool is no library: programs depend on its command line. */
+    static List<String> modules() throws IOException {
+        return ARTIFACT.matcher(Files.readString(Checkout.module("bom").resolve("pom.xml")))
+                .results()
+                .map(artifact -> artifact.group(1))
+                .filter(module ->
+                        !List.of("bom", "cli", "operations", "console").contains(module))
+                .toList();
+    }
+
+    static List<Class<?>> of(String module) throws IOException {
+        return in(Checkout.module(module).resolve("target/classes"), ApiTypes.class.getClassLoader());
+    }
+
+    /** Returns the types below a directory of class files, ordered by name. */
+    static List<Class<?>> in(Path classes, ClassLoader loader) throws IOException {
+        try (var files = Files.walk(classes)) {
+            return files.map(file -> classes.relativize(file).toString().replace('/', '.'))
+                    .filter(name -> name.endsWith(".class"))
+                    .<Class<?>>map(name -> load(name.substring(0, name.lastIndexOf('.')), loader))
+                    .filter(ApiTypes::includes)
+                    .sorted(Comparator.comparing(Class::getName))
+                    .toList();
+        }
+    }
+
+    static boolean includes(Class<?> type) {
+        return isVisible(type.getModifiers())
+                && !type.getName().contains(".internal.")
+                && (type.getEnclosingClass() == null || includes(type.getEnclosingClass()));
+    }
+
+    static boolean isVisible(int modifiers) {
+        return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+    }
+
+    private static Class<?> load(String name, ClassLoader loader) {
+        try {
+            return Class.forName(name, false, loader);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("Add the module of " + name + " to the dependencies of e2e.", e);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Formats and routes that other programs see. */
+@NullMarked
+package dev.tidings.e2e.wire;
+
+import org.jspecify.annotations.NullMarked;
