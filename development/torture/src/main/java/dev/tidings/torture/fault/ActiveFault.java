@@ -17,7 +17,7 @@ public record ActiveFault(String target, Duration lasts, Mending mending) {
     }
 
     /** Creates the effect of a fault that needs no repair. */
-    static ActiveFault passing(String target) {
+    public static ActiveFault passing(String target) {
         return new ActiveFault(target, Duration.ZERO, () -> {});
     }
 }

@@ -5,7 +5,7 @@ import dev.tidings.torture.world.World;
 import java.util.random.RandomGenerator;
 
 /** A fault of a PostgreSQL server. By default it strikes the producers' or the consumers' server. */
-interface DatabaseFault extends Fault {
+public interface DatabaseFault extends Fault {
 
     /** @param target name of the server in the report */
     ActiveFault strike(World world, DatabaseProcess database, String target) throws Exception;

@@ -1,8 +1,24 @@
 package dev.tidings.torture.fault;
 
 import dev.tidings.torture.bank.Obstacle;
-import dev.tidings.torture.fault.NodeFault.Role;
-import dev.tidings.torture.fault.NodeFault.Signal;
+import dev.tidings.torture.fault.kafka.AddPartition;
+import dev.tidings.torture.fault.kafka.KillBusyConsumer;
+import dev.tidings.torture.fault.kafka.LongFreeze;
+import dev.tidings.torture.fault.kafka.NodeFault;
+import dev.tidings.torture.fault.kafka.NodeFault.Role;
+import dev.tidings.torture.fault.kafka.NodeFault.Signal;
+import dev.tidings.torture.fault.kafka.Rebalance;
+import dev.tidings.torture.fault.queues.DiskFull;
+import dev.tidings.torture.fault.queues.LaggingQueues;
+import dev.tidings.torture.fault.queues.OnQueueDatabase;
+import dev.tidings.torture.fault.queues.RevokeTableRight;
+import dev.tidings.torture.fault.queues.SilentQueues;
+import dev.tidings.torture.fault.rabbitmq.Alarm;
+import dev.tidings.torture.fault.rabbitmq.FullQueue;
+import dev.tidings.torture.fault.rabbitmq.KillBroker;
+import dev.tidings.torture.fault.rabbitmq.MoveLeader;
+import dev.tidings.torture.fault.rabbitmq.PauseBroker;
+import dev.tidings.torture.fault.rabbitmq.RevokeRight;
 import dev.tidings.torture.proxy.Direction;
 import dev.tidings.torture.proxy.DroppableAnswer;
 import java.util.ArrayList;

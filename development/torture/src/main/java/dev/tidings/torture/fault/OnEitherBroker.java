@@ -1,5 +1,7 @@
 package dev.tidings.torture.fault;
 
+import dev.tidings.torture.fault.kafka.KafkaFault;
+import dev.tidings.torture.fault.rabbitmq.RabbitFault;
 import dev.tidings.torture.world.World;
 import java.util.random.RandomGenerator;
 

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /** Producers or consumers, with their database. */
-enum Side {
+public enum Side {
     PRODUCER {
         @Override
         List<WorkerProcess> all(World world) {
@@ -37,12 +37,12 @@ enum Side {
 
     abstract DatabaseProcess database(Databases databases);
 
-    WorkerProcess one(World world, RandomGenerator random) {
+    public WorkerProcess one(World world, RandomGenerator random) {
         var all = all(world);
         return all.get(random.nextInt(all.size()));
     }
 
-    String word() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -1,10 +1,11 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.rabbitmq;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.util.random.RandomGenerator;
 
 /** Moves the leader of a queue to another node. Its consumers move too, or are cancelled. */
-record MoveLeader() implements RabbitFault {
+public record MoveLeader() implements RabbitFault {
 
     @Override
     public String kind() {

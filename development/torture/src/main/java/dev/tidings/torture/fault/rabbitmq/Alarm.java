@@ -1,18 +1,19 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.rabbitmq;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** The broker accepts no messages, because it reports a lack of memory or disk space. */
-record Alarm(String kind, String command, String low, String normal) implements RabbitFault {
+public record Alarm(String kind, String command, String low, String normal) implements RabbitFault {
 
     private static final Duration RINGS = Duration.ofSeconds(6);
 
     /** Requires more free space than any disk has. */
-    static final Alarm DISK = new Alarm("disk-alarm", "set_disk_free_limit", "10000GB", "50MB");
+    public static final Alarm DISK = new Alarm("disk-alarm", "set_disk_free_limit", "10000GB", "50MB");
 
-    static final Alarm MEMORY = new Alarm("memory-alarm", "set_vm_memory_high_watermark", "0.00001", "0.4");
+    public static final Alarm MEMORY = new Alarm("memory-alarm", "set_vm_memory_high_watermark", "0.00001", "0.4");
 
     @Override
     public ActiveFault strike(World world, RandomGenerator random) {

@@ -1,6 +1,8 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.kafka;
 
 import dev.tidings.torture.bank.WorkerSettings;
+import dev.tidings.torture.fault.ActiveFault;
+import dev.tidings.torture.fault.Side;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.Locale;
@@ -11,7 +13,7 @@ import org.apache.kafka.common.GroupType;
  * Deploys one consumer after another with a group protocol, which stays for the later faults. Then a consumer is
  * killed and one is paused, each until its group has gone on without it.
  */
-record Rebalance(GroupType protocol) implements KafkaFault {
+public record Rebalance(GroupType protocol) implements KafkaFault {
 
     private static final Duration UNTIL_THE_OWNERS_WORK = Duration.ofSeconds(2);
 

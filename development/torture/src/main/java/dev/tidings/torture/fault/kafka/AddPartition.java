@@ -1,11 +1,12 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.kafka;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Adds a partition to the topic of an ordered queue. No subject may move to it. */
-record AddPartition() implements KafkaFault {
+public record AddPartition() implements KafkaFault {
 
     private static final Duration UNTIL_ALL_KNOW = Duration.ofSeconds(8);
 

@@ -1,10 +1,11 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.kafka;
 
+import dev.tidings.torture.fault.Fault;
 import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 
 /** A fault that needs Kafka. */
-interface KafkaFault extends Fault {
+public interface KafkaFault extends Fault {
 
     @Override
     default boolean fits(World world) {

@@ -1,5 +1,6 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.queues;
 
+import dev.tidings.torture.fault.Fault;
 import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 

@@ -1,6 +1,7 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.kafka;
 
 import dev.tidings.kafkaserver.KafkaNode;
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -9,20 +10,20 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** A signal to the nodes of Kafka that have a role. They stay away until the others have had time to replace them. */
-record NodeFault(Signal signal, Role role) implements KafkaFault {
+public record NodeFault(Signal signal, Role role) implements KafkaFault {
 
     /** The controller gives up on a node after 9 s, and a new controller counts anew. */
     private static final Duration PAST_THE_SESSION = Duration.ofSeconds(20);
 
     private static final Duration WITHOUT_OTHERS = Duration.ofSeconds(1);
 
-    enum Signal {
+    public enum Signal {
         KILL,
         STOP,
         PAUSE
     }
 
-    enum Role {
+    public enum Role {
         /** Any node. Each leads some partitions. */
         BROKER,
         LEADER,

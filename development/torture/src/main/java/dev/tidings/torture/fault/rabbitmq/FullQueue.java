@@ -1,11 +1,12 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.rabbitmq;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Limits a queue to a few messages. The broker refuses some messages of a burst and accepts later ones. */
-record FullQueue() implements RabbitFault {
+public record FullQueue() implements RabbitFault {
 
     private static final Duration FULL = Duration.ofSeconds(4);
 

@@ -1,11 +1,12 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.rabbitmq;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Revokes one permission of the services for a while: to declare a queue, publish to an exchange or read a queue. */
-record RevokeRight() implements RabbitFault {
+public record RevokeRight() implements RabbitFault {
 
     private static final Duration REVOKED = Duration.ofSeconds(8);
     private static final String EVERYTHING = ".*";

@@ -1,11 +1,12 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.rabbitmq;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** SIGSTOP to a node of the broker: connections stay open, but no confirms arrive. */
-record PauseBroker() implements RabbitFault {
+public record PauseBroker() implements RabbitFault {
 
     private static final Duration STOPPED = Duration.ofSeconds(7);
 

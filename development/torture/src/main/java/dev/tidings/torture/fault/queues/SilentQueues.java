@@ -1,5 +1,6 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.queues;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.world.WorkerProcess;
 import dev.tidings.torture.world.World;
@@ -7,7 +8,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** The open connections of all processes to the queues go silent under load, while new ones work. */
-record SilentQueues() implements QueueDatabaseFault {
+public record SilentQueues() implements QueueDatabaseFault {
 
     private static final Duration PAST_THE_TIMEOUTS = Duration.ofSeconds(25);
 

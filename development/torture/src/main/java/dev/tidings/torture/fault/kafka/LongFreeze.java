@@ -1,5 +1,7 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.kafka;
 
+import dev.tidings.torture.fault.ActiveFault;
+import dev.tidings.torture.fault.Side;
 import dev.tidings.torture.proxy.Direction;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
@@ -11,7 +13,7 @@ import java.util.random.RandomGenerator;
  *
  * @param drops whether the requests are lost in the end; otherwise they arrive late
  */
-record LongFreeze(Side side, boolean drops) implements KafkaFault {
+public record LongFreeze(Side side, boolean drops) implements KafkaFault {
 
     /** A session lasts 10 s, and the producer tries for 20 s. */
     private static final Duration PAST_THE_TIMEOUTS = Duration.ofSeconds(28);

@@ -1,11 +1,12 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.queues;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Revokes one right of the services on the tables of the queues for a while. */
-record RevokeTableRight(String kind, String right) implements QueueDatabaseFault {
+public record RevokeTableRight(String kind, String right) implements QueueDatabaseFault {
 
     private static final Duration REVOKED = Duration.ofSeconds(8);
 

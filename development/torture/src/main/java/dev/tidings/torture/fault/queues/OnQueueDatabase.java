@@ -1,10 +1,12 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.queues;
 
+import dev.tidings.torture.fault.ActiveFault;
+import dev.tidings.torture.fault.DatabaseFault;
 import dev.tidings.torture.world.World;
 import java.util.random.RandomGenerator;
 
 /** Applies the fault of a database to the server of the queues. */
-record OnQueueDatabase(String kind, DatabaseFault fault) implements QueueDatabaseFault {
+public record OnQueueDatabase(String kind, DatabaseFault fault) implements QueueDatabaseFault {
 
     @Override
     public ActiveFault strike(World world, RandomGenerator random) throws Exception {

@@ -1,7 +1,8 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.rabbitmq;
 
 import dev.tidings.testkit.rabbit.RabbitCluster;
 import dev.tidings.testkit.rabbit.RabbitNode;
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -9,12 +10,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** SIGKILL to nodes of the broker. */
-record KillBroker(Which which) implements RabbitFault {
+public record KillBroker(Which which) implements RabbitFault {
 
     private static final Duration DOWN = Duration.ofSeconds(1);
 
     /** The nodes to kill: the leader of the queue, a follower, or all. */
-    enum Which {
+    public enum Which {
         LEADER("kill-leader"),
         FOLLOWER("kill-follower"),
         ALL("kill-all-brokers");

@@ -1,10 +1,11 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.rabbitmq;
 
+import dev.tidings.torture.fault.Fault;
 import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 
 /** A fault that needs RabbitMQ. */
-interface RabbitFault extends Fault {
+public interface RabbitFault extends Fault {
 
     @Override
     default boolean fits(World world) {

@@ -1,12 +1,14 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.kafka;
 
+import dev.tidings.torture.fault.ActiveFault;
+import dev.tidings.torture.fault.Side;
 import dev.tidings.torture.proxy.Direction;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** Kills a consumer that has gone on committing offsets while its handlers waited for the database. */
-record KillBusyConsumer() implements KafkaFault {
+public record KillBusyConsumer() implements KafkaFault {
 
     private static final Duration UNTIL_RECORDS_WAIT = Duration.ofSeconds(4);
 

@@ -1,5 +1,6 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.queues;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.process.Standby;
 import dev.tidings.torture.proxy.Direction;
 import dev.tidings.torture.world.World;
@@ -10,7 +11,7 @@ import java.util.random.RandomGenerator;
  * Promotes a standby of the queues that lacks the last acks, so that settled messages are back. No publish commits
  * meanwhile: a lost commit is not Tidings' fault.
  */
-record LaggingQueues() implements QueueDatabaseFault {
+public record LaggingQueues() implements QueueDatabaseFault {
 
     private static final Duration UNTIL_MESSAGES_WAIT = Duration.ofSeconds(1);
     private static final Duration UNTIL_SOME_ARE_SETTLED = Duration.ofSeconds(3);

@@ -1,11 +1,12 @@
-package dev.tidings.torture.fault;
+package dev.tidings.torture.fault.queues;
 
+import dev.tidings.torture.fault.ActiveFault;
 import dev.tidings.torture.world.World;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** The database of the queues answers each publish with the error of a full disk. */
-record DiskFull() implements QueueDatabaseFault {
+public record DiskFull() implements QueueDatabaseFault {
 
     private static final Duration FULL = Duration.ofSeconds(6);
 

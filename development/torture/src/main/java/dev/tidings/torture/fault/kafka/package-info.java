@@ -1,0 +1,5 @@
+/** Faults of Kafka. */
+@NullMarked
+package dev.tidings.torture.fault.kafka;
+
+import org.jspecify.annotations.NullMarked;

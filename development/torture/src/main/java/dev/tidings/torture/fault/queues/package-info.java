@@ -1,0 +1,5 @@
+/** Faults of the queues in PostgreSQL. */
+@NullMarked
+package dev.tidings.torture.fault.queues;
+
+import org.jspecify.annotations.NullMarked;
