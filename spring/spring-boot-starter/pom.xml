@@ -367,7 +367,7 @@
     <profile>
       <id>mutation</id>
       <properties>
-        <mutation.of>dev.tidings.spring.*Transaction*,dev.tidings.spring.PersistenceContext*</mutation.of>
+        <mutation.of>dev.tidings.spring.*Transaction*,dev.tidings.spring.internal.transaction.PersistenceContext*</mutation.of>
         <mutation.by>dev.tidings.spring.*Test</mutation.by>
       </properties>
       <build>

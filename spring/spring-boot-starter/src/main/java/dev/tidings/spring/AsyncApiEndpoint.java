@@ -5,6 +5,7 @@ import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.ContractPage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
+import dev.tidings.spring.internal.messaging.ApplicationMessages;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

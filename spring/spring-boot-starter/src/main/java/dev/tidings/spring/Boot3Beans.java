@@ -3,6 +3,9 @@ package dev.tidings.spring;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Tidings;
+import dev.tidings.spring.internal.monitoring.TidingsHealth;
+import dev.tidings.spring.internal.properties.TidingsProperties;
+import dev.tidings.spring.internal.store.OwnSchema;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;

@@ -4,6 +4,7 @@ import dev.tidings.contracts.RecordContracts;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spring.internal.messaging.Declarations;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -1,5 +1,6 @@
 package dev.tidings.spring;
 
+import dev.tidings.spring.internal.properties.StarterDefaults;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;

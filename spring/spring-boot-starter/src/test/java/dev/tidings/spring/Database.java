@@ -33,7 +33,7 @@ import org.springframework.util.FileSystemUtils;
  * A new database for the tests of one class, with a table {@code berth} that is empty before each test. All classes
  * share one server, which ends with the JVM. A test can stop it and start it again on the same port.
  */
-final class Database implements BeforeAllCallback, BeforeEachCallback {
+public final class Database implements BeforeAllCallback, BeforeEachCallback {
 
     private static final Path DIRECTORY = temporaryDirectory();
     private static final int PORT = FreePort.take();
@@ -74,19 +74,19 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
         outside().sql("truncate berth").update();
     }
 
-    void stop() {
+    public void stop() {
         running = false;
         server.close();
     }
 
-    void start() {
+    public void start() {
         if (running) return;
         running = true;
         server = startServer();
     }
 
     /** Creates roles with the password 'hush'. The owner of the database becomes a member of each. */
-    void createRoles(String... names) throws Exception {
+    public void createRoles(String... names) throws Exception {
         var user = server.user();
         stop();
         inSingleUserMode("alter role " + user + " createrole;\n");
@@ -131,29 +131,29 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
     }
 
     /** Returns the committed rows of {@code berth}. */
-    List<String> berths() {
+    public List<String> berths() {
         return outside()
                 .sql("select ship from berth order by ship")
                 .query((row, number) -> row.getString(1))
                 .list();
     }
 
-    int port() {
+    public int port() {
         return PORT;
     }
 
-    String url() {
+    public String url() {
         return server.jdbcUrl();
     }
 
-    int deadLetters() {
+    public int deadLetters() {
         return outside()
                 .sql("select count(*) from tidings.unhandled where state = 'DEAD'")
                 .query(Integer.class)
                 .single();
     }
 
-    void addDeadLetter(String queue) {
+    public void addDeadLetter(String queue) {
         outside().sql("""
             insert into tidings.unhandled (queue, state, source, message_id, time, type, correlation_id, blocks, attempts,
                    ended, first_failure, last_failure, reason, detail, exchange, routing_key, properties, body)
@@ -161,23 +161,23 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
                    1, now(), now(), 'handler-failed', 'no room', 'ship.events', 'ship.sighted', '{"headers":{}}', '{}')""").param(queue).update();
     }
 
-    void run(String sql) {
+    public void run(String sql) {
         outside().sql(sql).update();
     }
 
-    int count(String sql) {
+    public int count(String sql) {
         return outside().sql(sql).query(Integer.class).single();
     }
 
-    List<String> texts(String sql) {
+    public List<String> texts(String sql) {
         return outside().sql(sql).query((row, number) -> row.getString(1)).list();
     }
 
-    String text(String sql) {
+    public String text(String sql) {
         return outside().sql(sql).query(String.class).single();
     }
 
-    HikariDataSource pool(int connections) {
+    public HikariDataSource pool(int connections) {
         var pool = new HikariDataSource();
         pool.setJdbcUrl(server.jdbcUrl());
         pool.setUsername(server.user());
@@ -186,12 +186,12 @@ final class Database implements BeforeAllCallback, BeforeEachCallback {
         return pool;
     }
 
-    DataSource another() {
+    public DataSource another() {
         return new DriverManagerDataSource(server.jdbcUrl(), server.user(), server.password());
     }
 
     /** Adds this database and a pool of the given size to an application. */
-    ApplicationContextRunner under(ApplicationContextRunner application, int connections) {
+    public ApplicationContextRunner under(ApplicationContextRunner application, int connections) {
         return application
                 .withConfiguration(AutoConfigurations.of(
                         DataSourceAutoConfiguration.class,

@@ -5,14 +5,14 @@ import java.sql.SQLException;
 import org.postgresql.jdbc.PgConnection;
 
 /** The ways from a connection to another object for the same session. */
-enum Detour {
+public enum Detour {
     NONE,
     STATEMENT,
     RESULT_SET,
     METADATA,
     UNWRAP;
 
-    Connection from(Connection connection) throws SQLException {
+    public Connection from(Connection connection) throws SQLException {
         try (var statement = connection.prepareStatement("select 1")) {
             return switch (this) {
                 case NONE -> connection;

@@ -6,31 +6,31 @@ import java.util.Objects;
 import java.util.UUID;
 
 /** The message types of these tests. */
-final class Fleet {
+public final class Fleet {
 
     private Fleet() {}
 
     @EventType("ship.sighted")
-    record ShipSighted(@Subject UUID ship, String name) {
-        ShipSighted {
+    public record ShipSighted(@Subject UUID ship, String name) {
+        public ShipSighted {
             Objects.requireNonNull(name, "name");
         }
 
-        static ShipSighted called(String name) {
+        public static ShipSighted called(String name) {
             return new ShipSighted(UUID.randomUUID(), name);
         }
     }
 
-    sealed interface VoyageEnded permits ShipArrived, ShipLost {
+    public sealed interface VoyageEnded permits ShipArrived, ShipLost {
         String name();
     }
 
     @EventType("voyage.arrived")
-    record ShipArrived(String name) implements VoyageEnded {}
+    public record ShipArrived(String name) implements VoyageEnded {}
 
     @EventType("voyage.lost")
-    record ShipLost(String name) implements VoyageEnded {}
+    public record ShipLost(String name) implements VoyageEnded {}
 
     @EventType("log.written")
-    record LogWritten(String entry) {}
+    public record LogWritten(String entry) {}
 }

@@ -23,7 +23,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
  * A broker in memory and a second application on it, which publishes to the application under test and records its
  * {@link LogWritten} events.
  */
-final class Harbour implements AfterEachCallback {
+public final class Harbour implements AfterEachCallback {
 
     private final InMemoryBroker broker = InMemoryBroker.create();
     private final List<Message<LogWritten>> logs = new CopyOnWriteArrayList<>();
@@ -37,15 +37,15 @@ final class Harbour implements AfterEachCallback {
                     .concurrency(1))
             .build();
 
-    Harbour() {
+    public Harbour() {
         outside.start();
     }
 
-    InMemoryBroker broker() {
+    public InMemoryBroker broker() {
         return broker;
     }
 
-    ApplicationContextRunner application() {
+    public ApplicationContextRunner application() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(TidingsAutoConfiguration.class))
                 .withPropertyValues(
@@ -55,23 +55,23 @@ final class Harbour implements AfterEachCallback {
                 .withBean("broker", Broker.class, broker::connect);
     }
 
-    <T extends Record> Message<T> publish(T event) {
+    public <T extends Record> Message<T> publish(T event) {
         return outside.publisher().publish(event);
     }
 
     /** Publishes the same message twice, as after a lost confirm. */
-    <T extends Record> Message<T> publishTwice(T event) {
+    public <T extends Record> Message<T> publishTwice(T event) {
         var message = outside.publisher().publish(event);
         return outside.publisher()
                 .publish(event, PublishOptions.none().id(message.id()).time(message.time()));
     }
 
-    List<Message<LogWritten>> logs() {
+    public List<Message<LogWritten>> logs() {
         return logs;
     }
 
     /** Returns the entries once no committed message is on its way any more. */
-    List<String> entriesAfterAll(Database database) {
+    public List<String> entriesAfterAll(Database database) {
         await().until(() -> database.count(
                         "select (select count(*) from tidings.outbox) + (select count(*) from tidings.scheduled)")
                 == 0);
@@ -79,11 +79,11 @@ final class Harbour implements AfterEachCallback {
         return entries();
     }
 
-    void awaitEmpty(String queue) {
+    public void awaitEmpty(String queue) {
         await().until(() -> broker.waiting(queue) + broker.unsettled(queue) == 0);
     }
 
-    List<String> entries() {
+    public List<String> entries() {
         return logs.stream().map(message -> message.data().entry()).toList();
     }
 

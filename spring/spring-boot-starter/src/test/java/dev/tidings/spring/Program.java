@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A generated piece of an application's transaction: one action, perhaps around further pieces. */
-record Program(Action action, int variant, List<Program> body) {
+public record Program(Action action, int variant, List<Program> body) {
 
-    enum Action {
+    public enum Action {
         INSERT,
         PUBLISH,
         SCHEDULE,
@@ -29,7 +29,7 @@ record Program(Action action, int variant, List<Program> body) {
         AFTER_COMMIT
     }
 
-    static List<Program> of(long seed) {
+    public static List<Program> of(long seed) {
         return steps(new SplittableRandom(seed), 3);
     }
 
@@ -45,7 +45,7 @@ record Program(Action action, int variant, List<Program> body) {
         return steps;
     }
 
-    static boolean has(List<Program> steps, Action action) {
+    public static boolean has(List<Program> steps, Action action) {
         return steps.stream().anyMatch(step -> step.action() == action || has(step.body(), action));
     }
 

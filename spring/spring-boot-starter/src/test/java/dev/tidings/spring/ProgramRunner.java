@@ -9,6 +9,7 @@ import dev.tidings.Transaction;
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.spring.Fleet.LogWritten;
+import dev.tidings.spring.internal.transaction.Ledger;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,7 +40,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  *
  * @param spring null for plain Java
  */
-record ProgramRunner(
+public record ProgramRunner(
         Style style,
         Tidings tidings,
         DataSource pool,
@@ -47,35 +48,35 @@ record ProgramRunner(
 
     private static final AtomicInteger IDS = new AtomicInteger();
 
-    enum Style {
+    public enum Style {
         JDBC,
         JOIN,
         SPRING_JDBC,
         JPA,
         JPA_WITHOUT_LAZY_POOL;
 
-        boolean hasEntities() {
+        public boolean hasEntities() {
             return this == JPA || this == JPA_WITHOUT_LAZY_POOL;
         }
     }
 
-    record Spring(
+    public record Spring(
             PlatformTransactionManager manager,
             Transaction bean,
             ApplicationEventPublisher events,
             @Nullable EntityManager entities) {}
 
-    record Undeclared() {}
+    public record Undeclared() {}
 
-    static final class PlannedException extends RuntimeException {
+    public static final class PlannedException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    void inRequest(int seed) throws SQLException {
+    public void inRequest(int seed) throws SQLException {
         inNew(tx -> runWhole(seed, tx));
     }
 
-    void inHandler(int seed, Transaction tx) {
+    public void inHandler(int seed, Transaction tx) {
         runWhole(
                 seed,
                 style == Style.JOIN

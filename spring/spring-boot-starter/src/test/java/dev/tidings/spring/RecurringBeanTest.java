@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Recurring;
 import dev.tidings.spring.Fleet.LogWritten;
+import dev.tidings.spring.internal.monitoring.TidingsHealthIndicator;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.SplittableRandom;

@@ -16,9 +16,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The round trips in Spring's transactions. Each count includes one statement of the application. */
-class RoundTripsTest {
+public class RoundTripsTest {
 
-    static final String QUEUE = "trips.queue";
+    public static final String QUEUE = "trips.queue";
 
     @RegisterExtension
     static final Database database = new Database();
@@ -53,7 +53,7 @@ class RoundTripsTest {
                 .withBean(Berths.class);
     }
 
-    static class Berths {
+    public static class Berths {
         private final JdbcClient jdbc;
         private final Publisher publisher;
 

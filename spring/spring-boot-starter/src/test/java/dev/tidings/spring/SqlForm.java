@@ -4,14 +4,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** The ways to send a command as SQL text. */
-enum SqlForm {
+public enum SqlForm {
     ALONE,
     PREPARED,
     AFTER_A_QUERY,
     AFTER_COMMENTS,
     IN_A_BATCH;
 
-    void run(Connection connection, String command) throws SQLException {
+    public void run(Connection connection, String command) throws SQLException {
         try (var statement = connection.createStatement();
                 var prepared = connection.prepareStatement(command)) {
             switch (this) {

@@ -10,6 +10,7 @@ import dev.tidings.Transaction;
 import dev.tidings.spring.Fleet.ShipArrived;
 import dev.tidings.spring.Fleet.ShipSighted;
 import dev.tidings.spring.Fleet.VoyageEnded;
+import dev.tidings.spring.internal.properties.ConfigurationFailureAnalyzer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

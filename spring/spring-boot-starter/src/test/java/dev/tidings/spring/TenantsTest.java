@@ -28,6 +28,7 @@ import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Fleet.ShipSighted;
 import dev.tidings.spring.SagaBeanTest.AssignBerth;
 import dev.tidings.spring.SagaBeanTest.Voyage;
+import dev.tidings.spring.internal.transaction.Ledger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

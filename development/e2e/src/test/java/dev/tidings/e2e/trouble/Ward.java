@@ -184,7 +184,7 @@ final class Ward implements AutoCloseable {
                 .build();
         var spring = new AnnotationConfigApplicationContext();
         spring.registerBean(Tidings.class, () -> tidings);
-        spring.register(Class.forName("dev.tidings.spring.HealthConfiguration"));
+        spring.register(Class.forName("dev.tidings.spring.internal.monitoring.HealthConfiguration"));
         spring.refresh();
         instance = new Instance(tidings, scraper, spring.getBean(HealthIndicator.class), () -> {
             try (pool;

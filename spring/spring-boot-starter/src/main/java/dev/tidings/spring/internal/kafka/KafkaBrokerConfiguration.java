@@ -1,0 +1,72 @@
+package dev.tidings.spring.internal.kafka;
+
+import dev.tidings.spi.Broker;
+import dev.tidings.spring.internal.messaging.Declarations;
+import dev.tidings.spring.internal.properties.InvalidPropertyException;
+import dev.tidings.spring.internal.properties.SubscriptionSettings;
+import dev.tidings.spring.internal.properties.TidingsProperties;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Kafka, if {@code tidings.broker.type} asks for it and the application defines no broker. This class must load without
+ * {@code tidings-kafka}.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty(name = "tidings.broker.type", havingValue = "kafka")
+public class KafkaBrokerConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    Broker tidingsBroker(TidingsProperties properties, ApplicationContext context) {
+        requireAdapter(context);
+        var settings = properties.broker();
+        refuse("uri", StringUtils.hasText(settings.uri()), "spring.kafka.bootstrap-servers");
+        refuse("ssl-bundle", StringUtils.hasText(settings.sslBundle()), "spring.kafka.ssl.bundle");
+        refuse("existing-queues", !settings.existingQueues().isEmpty(), "tidings.broker.topology=verify");
+        refuse("existing-exchanges", !settings.existingExchanges().isEmpty(), "tidings.broker.topology=verify");
+        refuse("priority", settings.priority() != null, "no priorities");
+        var environment = context.getEnvironment();
+        refuse(
+                "confirm-timeout",
+                environment.containsProperty("tidings.broker.confirm-timeout"),
+                "the producer's delivery.timeout.ms");
+        refuse(
+                "max-in-flight",
+                environment.containsProperty("tidings.broker.max-in-flight"),
+                "spring.kafka.producer.buffer-memory");
+        return KafkaSettings.builder(properties, context).build();
+    }
+
+    @Bean
+    SmartInitializingSingleton tidingsSpringKafkaDifferences(
+            TidingsProperties properties, Declarations declarations, Environment environment) {
+        return () -> {
+            SpringKafkaDifferences.warnOfConcurrency(
+                    declarations.subscriptions(), new SubscriptionSettings(properties.subscriptions()));
+            SpringKafkaDifferences.warnOfKeys(declarations.events().types(), environment);
+        };
+    }
+
+    private static void requireAdapter(ApplicationContext context) {
+        if (!ClassUtils.isPresent("dev.tidings.kafka.KafkaBroker", context.getClassLoader()))
+            throw new InvalidPropertyException(
+                    "tidings.broker.type",
+                    "is kafka, but the adapter for Kafka is missing",
+                    "Add the dependency dev.tidings:tidings-kafka.");
+    }
+
+    private static void refuse(String key, boolean isSet, String counterpart) {
+        if (isSet)
+            throw new InvalidPropertyException(
+                    "tidings.broker." + key,
+                    "is a setting for RabbitMQ, but tidings.broker.type is kafka",
+                    "Remove it. Kafka has " + counterpart + ".");
+    }
+}

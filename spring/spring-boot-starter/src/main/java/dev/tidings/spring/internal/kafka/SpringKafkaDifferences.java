@@ -1,0 +1,62 @@
+package dev.tidings.spring.internal.kafka;
+
+import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.spi.MessageTypes;
+import dev.tidings.spring.internal.properties.SubscriptionSettings;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * Warnings about defaults that differ from Spring Kafka, and can corrupt the data of a moved service without an error.
+ * Each default may be meant, so an explicit setting ends its warning.
+ */
+final class SpringKafkaDifferences {
+    private static final Logger log = LoggerFactory.getLogger(SpringKafkaDifferences.class);
+    private static final String KEY_TYPE = "kafka-key-type";
+    private static final String SERIALIZER = "spring.kafka.producer.key-serializer";
+    private static final Map<String, String> KEY_TYPES = Map.of(
+            "org.apache.kafka.common.serialization.LongSerializer", "long",
+            "org.apache.kafka.common.serialization.IntegerSerializer", "int");
+
+    private SpringKafkaDifferences() {}
+
+    /** A subscription with {@code type-from} reads the records of other programs, so it has probably been a listener. */
+    static void warnOfConcurrency(Collection<Subscription> subscriptions, SubscriptionSettings settings) {
+        for (var each : subscriptions)
+            if (QueueSubscription.from(each).bareRules().type() != null
+                    && each.concurrency() == Subscription.DEFAULT_CONCURRENCY
+                    && !settings.hasConcurrency(each.queue()))
+                log.warn(
+                        "the queue {} handles up to {} records at the same time, but a @KafkaListener handles one by default."
+                                + " Handlers that read and save the same row can lose updates. Set"
+                                + " tidings.subscriptions.\"{}\".concurrency to 1, or to {} if your handlers can run in parallel",
+                        each.queue(),
+                        each.concurrency(),
+                        each.queue(),
+                        each.concurrency());
+    }
+
+    /** Tidings does not follow the serializer, because it may be meant for other topics, and keys in use would move. */
+    static void warnOfKeys(MessageTypes eventClasses, Environment environment) {
+        var keyType = KEY_TYPES.get(environment.getProperty(SERIALIZER, "").strip());
+        if (keyType == null) return;
+        var topics = new TreeSet<String>();
+        for (var type : eventClasses.all()) if (type.isBound()) topics.addAll(type.exchanges());
+        for (var type : eventClasses.all())
+            if (type.headers().containsKey(KEY_TYPE)) type.exchanges().forEach(topics::remove);
+        if (!topics.isEmpty())
+            log.warn(
+                    "Tidings ignores {} and sends text keys by default, topics={}: listeners that expect numbers cannot read"
+                            + " them. Add \"headers: {}={}\" to the classes of these topics in tidings.events, or {}=text to keep text keys",
+                    SERIALIZER,
+                    topics,
+                    KEY_TYPE,
+                    keyType,
+                    KEY_TYPE);
+    }
+}

@@ -1,0 +1,5 @@
+/** The broker on Kafka. */
+@NullMarked
+package dev.tidings.spring.internal.kafka;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package dev.tidings.spring.internal.messaging;
+
+import dev.tidings.Subscription;
+import dev.tidings.internal.saga.SagaOutline;
+import dev.tidings.saga.Saga;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** The message types, subscriptions and sagas of the application. */
+public record Declarations(
+        EventClasses events,
+        List<Class<?>> types,
+        Collection<Subscription> subscriptions,
+        Collection<Saga<?>> sagas) {
+
+    public ApplicationMessages messages(String application) {
+        return new ApplicationMessages(application, events.types(), types, handled());
+    }
+
+    Collection<Class<?>> handled() {
+        var handled = new LinkedHashSet<Class<?>>();
+        for (var subscription : subscriptions) handled.addAll(subscription.handled());
+        for (var saga : sagas) {
+            handled.add(saga.startEvent());
+            handled.addAll(new SagaOutline(saga).awaited());
+        }
+        return handled;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.tidings.spring.internal.properties;
+
+import dev.tidings.ConfigurationException;
+
+/** A {@code tidings.*} property is missing or wrong. */
+public final class InvalidPropertyException extends ConfigurationException {
+
+    private static final long serialVersionUID = 1;
+
+    private final String problem;
+    private final String remedy;
+
+    /** @param problem must not contain a value that may hold a password */
+    public InvalidPropertyException(String key, String problem, String remedy) {
+        super(key + " " + problem + ". " + remedy);
+        this.problem = key + " " + problem + ".";
+        this.remedy = remedy;
+    }
+
+    String problem() {
+        return problem;
+    }
+
+    String remedy() {
+        return remedy;
+    }
+}

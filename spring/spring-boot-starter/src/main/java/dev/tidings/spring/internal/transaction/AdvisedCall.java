@@ -1,0 +1,128 @@
+package dev.tidings.spring.internal.transaction;
+
+import dev.tidings.Subscription;
+import dev.tidings.Transaction;
+import dev.tidings.internal.consumer.failure.FailureClassifier;
+import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.publish.RestorePoint;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.List;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * One run of an {@linkplain AspectWatch aspect} within a handler. If the aspect proceeds again after a failure, the failed
+ * call is undone first. It belongs to the thread of the handler.
+ */
+public final class AdvisedCall implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    private final OwnedTransaction owner;
+    private final Method method;
+    private final boolean isHandler;
+    private final @Nullable SpringTransaction spring;
+
+    private List<TransactionSynchronization> callbacks = List.of();
+    private @Nullable RestorePoint start;
+    private @Nullable Throwable failure;
+    private boolean wasCalled;
+    private boolean canUndo;
+
+    /** @param isHandler false for a method that the handler calls */
+    AdvisedCall(OwnedTransaction owner, Method method, boolean isHandler) {
+        this.method = method;
+        this.isHandler = isHandler;
+        this.owner = owner;
+        this.spring = owner.framework() instanceof SpringTransaction transaction ? transaction : null;
+    }
+
+    /** Returns null if a wrapper hides a transaction that is not Spring's. */
+    public static @Nullable OwnedTransaction ownerOf(Transaction tx) {
+        var owner = OwnedTransaction.behind(tx);
+        var current = owner == null ? SpringTransaction.writing() : null;
+        return current != null ? current.get() : owner;
+    }
+
+    /** Lets a message count as handled despite a failure, and tells the operator. Returns false if that would lose work. */
+    public static boolean tolerate(Throwable failure, int messages, @Nullable OwnedTransaction owner) {
+        if (messages > 1) return false; // the method may not have come to the other messages
+        if (failure instanceof InterruptedException || FailureClassifier.isOwnOutage(failure)) return false;
+        if (owner == null) return true;
+        if (owner.failures().isOfPublish(failure)) return false;
+        owner.failures().handlerFailed(failure);
+        return true;
+    }
+
+    @Nullable
+    Object proceed(MethodInvocation invocation) throws Throwable {
+        try {
+            wasCalled = true;
+            if (spring == null || spring.equals(SpringTransaction.ofThread())) { // an inner transaction undoes itself
+                if (start != null && failure != null) undo(start);
+                else begin();
+            }
+            failure = null;
+            return invocation.proceed();
+        } catch (Throwable e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    /** An undo would detach the caller's entities, and drop the statements that its SQL library holds back. */
+    private void begin() throws SQLException {
+        close();
+        if (spring != null) callbacks = TransactionSynchronizationManager.getSynchronizations();
+        canUndo = spring == null || (!spring.holdsEntities() && (isHandler || callbacks.size() == 1));
+        var point = owner.restorePoint();
+        start = point;
+        if (!canUndo) point.withoutSavepoint();
+        else if (spring != null && spring.hasEntities() && !spring.isLazy()) point.set();
+    }
+
+    private void undo(RestorePoint point) throws SQLException {
+        if (!canUndo && !point.hasChanges() && !owner.framework().hasUnflushedChanges()) return;
+        if (!canUndo && !isHandler) {
+            log.warn(
+                    "{} is repeated within a handler; any rows and messages of its failed call stay."
+                            + " If it writes, make it @Transactional",
+                    name());
+            return;
+        }
+        boolean isUndone = false;
+        try {
+            if (spring == null) point.restore();
+            isUndone = spring == null || (canUndo && spring.restore(point, callbacks));
+        } finally {
+            if (!isUndone)
+                owner.refuseCommit("An aspect has repeated " + name() + ", but the failed call cannot be undone."
+                        + " Remove the aspect, and use the retries of the subscription.");
+        }
+    }
+
+    /** Reports that the handler's aspect has returned without an exception. */
+    void returned(int messages) throws Exception {
+        var swallowed = failure;
+        if (swallowed == null && !wasCalled)
+            owner.failures()
+                    .handlerFailed(
+                            new IllegalStateException("An aspect has not called " + name() + " in its transaction."));
+        if (swallowed == null || tolerate(swallowed, messages, owner)) return;
+        if (swallowed instanceof Error error) throw error;
+        throw swallowed instanceof Exception exception ? exception : new IllegalStateException(swallowed);
+    }
+
+    private String name() {
+        return method.getDeclaringClass().getName() + "." + method.getName();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        if (start != null) start.close();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.tidings.spring.internal.transaction;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.publish.TrackedConnection;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHandle;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
+
+/** The connection that Spring hands out in a writing transaction. The owner hears what the application does with it. */
+public final class TransactionConnection extends TrackedConnection implements ConnectionProxy {
+
+    /** Protected, and Spring has no other way to put a wrapper into a transaction. */
+    private static final Method SET_CONNECTION =
+            requireNonNull(ReflectionUtils.findMethod(ConnectionHolder.class, "setConnection", Connection.class));
+
+    static {
+        ReflectionUtils.makeAccessible(SET_CONNECTION);
+    }
+
+    private final ConnectionHolder holder;
+    private final ConnectionHandle handle;
+    private final OwnedTransaction owner;
+    private @Nullable LateMessages late; // set once the transaction has ended
+    private volatile @Nullable Connection target; // another thread may abort it
+
+    private TransactionConnection(ConnectionHolder holder, OwnedTransaction owner) {
+        this.holder = holder;
+        this.handle = requireNonNull(holder.getConnectionHandle());
+        this.owner = owner;
+    }
+
+    /** Returns null if the transaction has no connection. */
+    static @Nullable TransactionConnection track(TransactionStatus transaction, OwnedTransaction owner) {
+        var holder = holderOf(transaction);
+        if (holder == null) return null;
+        var tracked = new TransactionConnection(holder, owner);
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, tracked);
+        return tracked;
+    }
+
+    /** Spring keeps the connection on the thread for the callbacks that follow. */
+    void completed(TransactionStatus transaction, @Nullable PersistenceContext entities) {
+        if (late == null) late = new LateMessages(this, transaction, entities);
+    }
+
+    /** Returns null unless the thread runs the callbacks after a transaction of this database. */
+    public static @Nullable LateMessages lateMessagesOf(DataSource database) {
+        var tracked = in(TransactionSynchronizationManager.getResource(database));
+        return tracked == null ? null : tracked.late;
+    }
+
+    /** Runs after the last callback of a transaction. */
+    static void afterCallbacks(TransactionStatus transaction, boolean untracks) {
+        var tracked = in(holderOf(transaction));
+        if (tracked == null) return;
+        if (tracked.late != null) tracked.late.end();
+        if (untracks) tracked.untrack();
+    }
+
+    /** Another kind of handle might take a connection. */
+    private static @Nullable TransactionConnection in(@Nullable Object resource) {
+        return resource instanceof ConnectionHolder holder
+                        && holder.getConnectionHandle() instanceof SimpleConnectionHandle handle
+                        && handle.getConnection() instanceof TransactionConnection tracked
+                ? tracked
+                : null;
+    }
+
+    /** A data source may recognize its own connection when Spring returns it. */
+    private void untrack() {
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, target());
+    }
+
+    /**
+     * Returns the connection of the thread's innermost transaction, and never takes another one. The connection bound to
+     * the thread proves nothing: it may belong to an outer transaction or to none.
+     */
+    static Supplier<Connection> of(TransactionStatus transaction, DataSource database) {
+        var holder = holderOf(transaction);
+        if (holder != null && holder.equals(TransactionSynchronizationManager.getResource(database)))
+            return holder::getConnection;
+        return () -> {
+            throw new IllegalStateException(
+                    "The transaction of this thread belongs to another DataSource than the tables of Tidings."
+                            + " Publish in a transaction of the DataSource of Tidings.");
+        };
+    }
+
+    private static @Nullable ConnectionHolder holderOf(TransactionStatus transaction) {
+        return transaction instanceof DefaultTransactionStatus status
+                        && status.hasTransaction()
+                        && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+                        && jdbc.hasConnectionHolder()
+                ? jdbc.getConnectionHolder()
+                : null;
+    }
+
+    boolean isOf(TransactionStatus transaction) {
+        return holder.equals(holderOf(transaction));
+    }
+
+    @Override
+    protected Connection target() {
+        if (target == null) target = handle.getConnection();
+        return target;
+    }
+
+    @Override
+    public Connection getTargetConnection() {
+        unwraps(Connection.class);
+        return target();
+    }
+
+    @Override
+    protected OwnedTransaction owner() {
+        return owner;
+    }
+
+    /** A library that does not know Spring may commit early. */
+    @Override
+    public void commit() throws SQLException {
+        owner.store(owner.framework()::writeChanges);
+        super.commit();
+    }
+
+    @Override
+    protected void beforeUse(@Nullable String sql) {
+        if (late != null && sql != null) late.beforeStatement(sql);
+        super.beforeUse(sql);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.tidings.spring.internal.properties;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.tidings.fixtures.Surface;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.logging.LoggingSystem;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Configurations that were written for a release keep working. Spring derives environment variables from the names. */
+class ReleasedPropertiesTest {
+
+    /** The compiler generates this file from the records to which Spring binds. */
+    private static final Path METADATA = Path.of("target/classes/META-INF/spring-configuration-metadata.json");
+
+    @Test
+    void released_properties_keep_their_types_and_defaults() throws IOException {
+        var surface = new Surface("properties");
+
+        for (var property : JsonMapper.shared().readTree(METADATA).path("properties")) {
+            var name = property.path("name").asString();
+            surface.add(name, property.path("type").asString().replaceAll("\\w+[.$]", ""));
+            if (property.has("defaultValue")) surface.add(name, "default=" + property.get("defaultValue"));
+        }
+        // The settings of a subscription are keys of a map. The error for an unknown one lists them all.
+        var refusal = catchThrowable(() -> new SubscriptionSettings(Map.of("unknown", "")).appliedTo(List.of()));
+        Pattern.compile(" (\\.[a-z.-]*[a-z])")
+                .matcher(String.valueOf(refusal))
+                .results()
+                .forEach(setting -> surface.add("tidings.subscriptions.<queue>", setting.group(1)));
+
+        surface.assertKeepsReleases();
+    }
+
+    @Test
+    void the_log_level_of_the_former_package_applies() {
+        var application = new SpringApplicationBuilder(TidingsPropertiesTest.Bound.class).web(WebApplicationType.NONE);
+
+        try (var context = application.run("--logging.level.tidings=trace")) {
+            boolean isTraced = LoggerFactory.getLogger("dev.tidings").isTraceEnabled();
+            context.getBean(LoggingSystem.class).setLogLevel("dev.tidings", null);
+
+            assertThat(isTraced).isTrue();
+        }
+    }
+}
