@@ -1,6 +1,9 @@
 package dev.tidings.kafka;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.kafka.internal.client.ClientSettings;
+import dev.tidings.kafka.internal.client.Layout;
+import dev.tidings.kafka.internal.cluster.Cluster;
 import dev.tidings.spi.Broker;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.MessageProperties;
+import dev.tidings.kafka.internal.client.Calls;
+import dev.tidings.kafka.internal.client.Checkpoint;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.OutgoingMessage;

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 
-final class Logged {
+public final class Logged {
     private Logged() {}
 
     /** Returns the log of all threads. */
-    static String during(Runnable step) {
+    public static String during(Runnable step) {
         var log = new ByteArrayOutputStream();
         var original = System.err;
         System.setErr(new PrintStream(log, true, UTF_8));

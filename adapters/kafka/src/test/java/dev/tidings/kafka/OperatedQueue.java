@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Trouble;
 import dev.tidings.kafka.internal.KafkaOperations;
+import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.QueueDepth;
@@ -23,19 +24,19 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** A service with one queue on a topic of one partition, and its operator. It has its own prefix. */
-final class OperatedQueue implements AutoCloseable {
-    final String prefix = "p" + UUID.randomUUID();
-    final String topic = prefix + "-bells";
-    final String queue = prefix + "-tower";
-    final Topology topology = Topology.empty()
+public final class OperatedQueue implements AutoCloseable {
+    public final String prefix = "p" + UUID.randomUUID();
+    public final String topic = prefix + "-bells";
+    public final String queue = prefix + "-tower";
+    public final Topology topology = Topology.empty()
             .exchange(topic)
             .orderedQueue(queue)
             .queue(queue + ".dlq")
             .bind(topic, "rung", queue);
-    final List<String> received = new CopyOnWriteArrayList<>();
-    final Admin admin = SharedKafka.admin();
-    Broker broker = started();
-    final KafkaOperations operator = ((KafkaOperations.Source) broker).operations();
+    public final List<String> received = new CopyOnWriteArrayList<>();
+    public final Admin admin = SharedKafka.admin();
+    public Broker broker = started();
+    public final KafkaOperations operator = ((KafkaOperations.Source) broker).operations();
 
     private Broker started() {
         var fresh = SharedKafka.builder().prefix(prefix).partitions(1).build();
@@ -44,24 +45,24 @@ final class OperatedQueue implements AutoCloseable {
         return fresh;
     }
 
-    void restart() {
+    public void restart() {
         broker.close();
         broker = started();
     }
 
     /** The first letter of each text is its subject. */
-    void publish(String... texts) {
+    public void publish(String... texts) {
         for (var text : texts) publishTo(topic, "rung", text);
     }
 
-    void publishTo(String exchange, String key, String text) {
+    public void publishTo(String exchange, String key, String text) {
         assertThat(broker.publish(BrokerSteps.message(exchange, key, text), text.substring(0, 1), true)
                         .toCompletableFuture()
                         .join())
                 .isInstanceOf(PublishOutcome.Confirmed.class);
     }
 
-    Broker.Consumption consume() {
+    public Broker.Consumption consume() {
         return broker.consume(queue, 10, delivery -> {
             received.add(new String(delivery.message().body(), UTF_8));
             delivery.ack();
@@ -69,25 +70,25 @@ final class OperatedQueue implements AutoCloseable {
     }
 
     /** Consumes all records, and leaves the group. */
-    void drain() {
+    public void drain() {
         var consumption = consume();
         awaitDepth(0, 1);
         consumption.close();
         awaitDepth(0, 0);
     }
 
-    void awaitDepth(long lag, int members) {
+    public void awaitDepth(long lag, int members) {
         await().untilAsserted(() ->
                 assertThat(broker.depths(List.of(queue))).containsEntry(queue, new QueueDepth(lag, members)));
     }
 
     /** Waits until the instance and the operator report exactly these. */
-    void awaitTroubles(Trouble... troubles) {
+    public void awaitTroubles(Trouble... troubles) {
         await().untilAsserted(() -> assertThat(broker.troubles()).containsExactly(troubles));
         assertThat(operator.readAll().troubles()).containsExactly(troubles);
     }
 
-    void set(String name, String value) {
+    public void set(String name, String value) {
         Calls.answer(admin.incrementalAlterConfigs(Map.of(
                         new ConfigResource(ConfigResource.Type.TOPIC, topic),
                         List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET))))
@@ -95,7 +96,7 @@ final class OperatedQueue implements AutoCloseable {
     }
 
     /** Moves the beginning of a topic, as the retention does. */
-    void deleteBefore(String name, long offset) {
+    public void deleteBefore(String name, long offset) {
         Calls.answer(admin.deleteRecords(Map.of(new TopicPartition(name, 0), RecordsToDelete.beforeOffset(offset)))
                 .all());
     }

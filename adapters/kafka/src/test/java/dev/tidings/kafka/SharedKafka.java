@@ -2,6 +2,7 @@ package dev.tidings.kafka;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.kafka.internal.client.Topic;
 import dev.tidings.kafkaserver.KafkaCluster;
 import dev.tidings.kafkaserver.KafkaNode;
 import dev.tidings.spi.Broker;
@@ -24,12 +25,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /** One node for all tests of this JVM. It ends with the JVM. */
-final class SharedKafka implements BrokerFixture {
+public final class SharedKafka implements BrokerFixture {
     private static @Nullable KafkaCluster cluster;
 
     private final UnaryOperator<KafkaBroker.Builder> settings;
 
-    SharedKafka(UnaryOperator<KafkaBroker.Builder> settings) {
+    public SharedKafka(UnaryOperator<KafkaBroker.Builder> settings) {
         this.settings = settings;
     }
 
@@ -45,23 +46,23 @@ final class SharedKafka implements BrokerFixture {
         return cluster;
     }
 
-    static KafkaBroker.Builder builder() {
+    public static KafkaBroker.Builder builder() {
         return KafkaBroker.builder(cluster().bootstrapServers(), "test");
     }
 
-    static Admin admin() {
+    public static Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", cluster().bootstrapServers()));
     }
 
     /** Returns the producer of another program. */
-    static KafkaProducer<byte[], byte[]> producer(Map<String, Object> more) {
+    public static KafkaProducer<byte[], byte[]> producer(Map<String, Object> more) {
         var all = new HashMap<>(more);
         all.put("bootstrap.servers", cluster().bootstrapServers());
         return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     /** Reads a topic from its beginning. */
-    static List<ConsumerRecord<byte[], byte[]>> records(String topic, int count) {
+    public static List<ConsumerRecord<byte[], byte[]>> records(String topic, int count) {
         var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
         var settings = Map.<String, Object>of(
                 "bootstrap.servers",

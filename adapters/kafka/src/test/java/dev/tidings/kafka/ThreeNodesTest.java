@@ -3,6 +3,7 @@ package dev.tidings.kafka;
 import static dev.tidings.testkit.contract.broker.BrokerSteps.declared;
 import static dev.tidings.testkit.contract.broker.BrokerSteps.eventually;
 
+import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafkaserver.KafkaCluster;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.rabbit.FreePort;

@@ -1,0 +1,95 @@
+package dev.tidings.kafka.internal.cluster;
+
+import dev.tidings.Trouble;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.kafka.internal.client.Layout;
+import dev.tidings.kafka.internal.client.TopicSettings;
+import dev.tidings.spi.Topology;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the compacted topics of queues, unless their service says that this is meant. The registry's entry
+ * {@code compacted QUEUE} lists those topics for the doctor. Thread-safe.
+ */
+public final class Compaction {
+    private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+
+    private final Cluster cluster;
+    private final Set<String> meant = new ConcurrentSkipListSet<>();
+    private final Set<String> ownQueues = ConcurrentHashMap.newKeySet();
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private volatile Topology checked = Topology.empty();
+
+    Compaction(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    public void allow(Collection<String> topics) {
+        meant.addAll(topics);
+    }
+
+    /** Also warns in the log of a service whose health nobody reads. */
+    void record(Topology topology) {
+        var wanted = String.join(" ", meant);
+        for (var queue : topology.queues()) {
+            if (Layout.isDeadLetters(queue)) continue;
+            var entry = cluster.registryLog().get("compacted " + queue);
+            // A change is written once, so that two versions of a service do not take turns.
+            if (entry == null ? !meant.isEmpty() : !ownQueues.contains(queue) && !entry.equals(wanted))
+                cluster.registryLog().put(Map.of("compacted " + queue, wanted));
+            ownQueues.add(queue);
+        }
+        if (topology.bindings().equals(checked.bindings())) return;
+        var bound = topology.bindings().stream()
+                .map(Topology.Binding::exchange)
+                .filter(name -> cluster.topics().known(name) != null)
+                .distinct()
+                .toList();
+        var settings = TopicSettings.read(cluster.admin(), bound);
+        for (var queue : ownQueues) troubleOf(queue, settings).ifPresent(this::warn);
+        var unknown = settings.values().stream()
+                .filter(each -> each.values().isEmpty())
+                .map(each -> each.topic().name())
+                .toList();
+        if (!unknown.isEmpty())
+            log.warn(
+                    "cannot tell whether compaction or retention drops unread records, topics={}; for these alerts, grant DescribeConfigs",
+                    unknown);
+        checked = topology;
+    }
+
+    Optional<Trouble> troubleOf(String queue, Map<String, TopicSettings> settings) {
+        var topics = new TreeSet<>(cluster.registry().bindingsOf(queue).keySet());
+        topics.add(cluster.layout().topicOf(queue));
+        var entry = cluster.registryLog().get("compacted " + queue);
+        if (entry != null) topics.removeAll(List.of(entry.split(" ", -1)));
+        topics.removeIf(
+                name -> !settings.containsKey(name) || !settings.get(name).hasPolicy("compact"));
+        if (topics.isEmpty()) return Optional.empty();
+        var subject = topics.size() == 1
+                ? "its topic " + topics.first() + " is"
+                : "its topics " + String.join(", ", topics) + " are";
+        return Optional.of(TroubleKind.TOPIC_COMPACTED.at(
+                queue, 1, subject + " compacted, so Kafka may drop an unread record when its key gets a newer one"));
+    }
+
+    /** Logs a trouble of this service's queue once. */
+    void warn(Trouble trouble) {
+        if (ownQueues.contains(trouble.name()) && logged.add(trouble.name() + " " + trouble.reason()))
+            log.warn(
+                    "a queue can miss events, queue={}: {}. Set cleanup.policy=delete. If the latest record of each key is enough,"
+                            + " list the topic in tidings.broker.kafka.compacted-topics, or in KafkaBroker.Builder.compactedTopics",
+                    trouble.name(),
+                    trouble.reason());
+    }
+}

@@ -1,0 +1,108 @@
+package dev.tidings.kafka.internal.cluster;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.internal.publish.DeclaredTypes;
+import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.kafka.internal.client.Topic;
+import dev.tidings.kafka.internal.records.Keys;
+import dev.tidings.spi.MessageTypes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The type of the keys of each topic. One message type declares it, and all others follow, also those of other services
+ * and waiting messages. It outlasts its declaration, so a rollback moves no key. Thread-safe.
+ *
+ * <p>The registry's entry {@code keys TOPIC} has the type, the service that may change it, and the time at which the keys
+ * have changed: 0 if the topic was empty.
+ */
+public final class KeyTypes implements DeclaredTypes {
+    private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+
+    private final Cluster cluster;
+    private final Map<String, String> declared = new ConcurrentHashMap<>();
+    private final Set<String> recordedOnce = ConcurrentHashMap.newKeySet();
+
+    private record Recorded(String type, String service, long changedAt) {}
+
+    KeyTypes(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    @Override
+    public void declare(MessageTypes types) {
+        var classes = new HashMap<String, String>();
+        for (var each : types.all()) {
+            var type = each.headers().get(Keys.TYPE);
+            if (type == null || !Keys.TYPES.contains(type) || !each.isBound()) continue;
+            for (var topic : each.exchanges()) {
+                var otherClass = classes.put(topic, each.javaClass().getName());
+                var other = declared.put(topic, type);
+                if (other != null && !other.equals(type))
+                    throw new ConfigurationException(otherClass + " has " + Keys.TYPE + "=" + other + ", but "
+                            + each.javaClass().getName() + " has " + type
+                            + ". One subject would get two partitions of the topic " + topic
+                            + ". Declare the same type for both.");
+            }
+        }
+    }
+
+    /** Changes an entry only at the start, so that two versions of a service do not take turns. */
+    void record(Topic topic) {
+        var type = declared.get(topic.name());
+        if (type == null) return;
+        var recorded = recorded(topic);
+        if (recorded == null) write(topic, Keys.TEXT, type);
+        else if (isOwn(recorded) && !recorded.type().equals(type) && !recordedOnce.contains(topic.name()))
+            write(topic, recorded.type(), type);
+        recordedOnce.add(topic.name());
+    }
+
+    private void write(Topic topic, String former, String type) {
+        boolean mayMove = !former.equals(type) && cluster.growth().wereWritten(topic.partitions());
+        cluster.registryLog()
+                .put(Map.of(
+                        "keys " + topic.name(),
+                        type + " " + cluster.layout().service() + " " + (mayMove ? System.currentTimeMillis() : 0)));
+        log.info("all messages to a topic get keys of one type, topic={} type={}", topic.name(), type);
+    }
+
+    /**
+     * Returns null if nobody has declared a type.
+     *
+     * @throws IllegalArgumentException if this service contradicts another
+     */
+    @Nullable
+    String of(Topic topic) {
+        var own = declared.get(topic.name());
+        var recorded = recorded(topic);
+        if (recorded == null) return own;
+        if (own != null && !own.equals(recorded.type()) && !isOwn(recorded))
+            throw new IllegalArgumentException("the service " + recorded.service() + " has declared " + Keys.TYPE + "="
+                    + recorded.type() + " for the topic " + topic.name() + ", but this one declares " + own
+                    + ". Correct one of them");
+        return recorded.type();
+    }
+
+    /** Returns milliseconds since 1970, or 0 if all records have the same type of key. */
+    public long changedAt(Topic topic) {
+        var recorded = recorded(topic);
+        return recorded == null ? 0 : recorded.changedAt();
+    }
+
+    private boolean isOwn(Recorded recorded) {
+        return recorded.service().equals(cluster.layout().service());
+    }
+
+    private @Nullable Recorded recorded(Topic topic) {
+        var entry = cluster.registryLog().get("keys " + topic.name());
+        if (entry == null) return null;
+        var words = entry.split(" ", -1);
+        return new Recorded(words[0], words[1], Long.parseLong(words[2]));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.tidings.kafka.internal.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.Trouble;
+import dev.tidings.kafka.Logged;
+import dev.tidings.kafka.OperatedQueue;
+import dev.tidings.kafka.SharedKafka;
+import dev.tidings.testkit.contract.broker.BrokerSteps;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("faults")
+class CompactionTest {
+    @Test
+    void a_service_reports_a_compacted_topic_until_it_says_that_this_is_meant() {
+        try (var it = new OperatedQueue()) {
+            it.consume().close();
+            it.set("cleanup.policy", "compact");
+
+            it.awaitTroubles(new Trouble(
+                    "topic-compacted",
+                    it.queue,
+                    1,
+                    null,
+                    "its topic " + it.topic
+                            + " is compacted, so Kafka may drop an unread record when its key gets a newer one"));
+            assertThat(Logged.during(it::restart)).containsOnlyOnce("a queue can miss events, queue=" + it.queue);
+
+            it.broker.close();
+            it.broker = SharedKafka.builder()
+                    .prefix(it.prefix)
+                    .compactedTopics(it.topic)
+                    .build();
+            it.broker.start();
+            BrokerSteps.declared(it.broker, it.topology);
+            it.consume();
+            it.awaitTroubles();
+        }
+    }
+}
