@@ -1,6 +1,11 @@
 package dev.tidings.postgres;
 
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.postgres.internal.eventstore.EventPages;
+import dev.tidings.postgres.internal.eventstore.PostgresEventLog;
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.jdbc.Sequences;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.sql.PreparedStatement;

@@ -1,5 +1,7 @@
 package dev.tidings.postgres;
 
+import dev.tidings.postgres.internal.schema.MigrationScripts;
+
 /**
  * The SQL scripts that create Tidings' tables, numbered and named for Flyway. A released script never changes. Names in
  * them are not qualified, so the tables are created in the first schema of the search path.

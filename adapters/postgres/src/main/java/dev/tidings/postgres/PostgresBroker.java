@@ -4,6 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.transaction.ConnectionLimiter;
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.queues.BrokerClient;
+import dev.tidings.postgres.internal.queues.BrokerTables;
+import dev.tidings.postgres.internal.queues.QueueMove;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.DatabaseOutage;
 import javax.sql.DataSource;

@@ -3,6 +3,7 @@ package dev.tidings.postgres;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.inbox.InboxKeeper;
+import dev.tidings.postgres.fixtures.OwnSchema;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;

@@ -1,6 +1,9 @@
 package dev.tidings.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.postgres.fixtures.GrownTables;
+import dev.tidings.postgres.fixtures.OwnSchema;
+import dev.tidings.postgres.fixtures.SharedDatabase;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

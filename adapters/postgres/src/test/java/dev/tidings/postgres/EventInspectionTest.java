@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.postgres.fixtures.SharedSchema;
 import dev.tidings.spi.store.EventLog.Append;
 import dev.tidings.spi.store.EventLog.EventContent;
 import dev.tidings.spi.store.EventLog.EventRecord;

@@ -7,6 +7,7 @@ import dev.tidings.Command;
 import dev.tidings.CommandType;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
+import dev.tidings.postgres.fixtures.World;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;

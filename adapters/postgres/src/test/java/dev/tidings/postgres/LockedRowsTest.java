@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.ReplayPace;
+import dev.tidings.postgres.fixtures.World;
+import dev.tidings.postgres.internal.jdbc.SqlTexts;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.Lane;

@@ -2,6 +2,8 @@ package dev.tidings.postgres;
 
 import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.postgres.fixtures.GrownTables;
+import dev.tidings.postgres.fixtures.PageCount;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.EventLog.Append;
 import dev.tidings.spi.store.EventLog.EventContent;

@@ -3,6 +3,10 @@ package dev.tidings.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.postgres.fixtures.DeadRows;
+import dev.tidings.postgres.fixtures.Moved;
+import dev.tidings.postgres.fixtures.Mover;
+import dev.tidings.postgres.fixtures.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.postgres.fixtures.OwnSchema;
+import dev.tidings.postgres.fixtures.PrivatePgBouncer;
+import dev.tidings.postgres.fixtures.SharedDatabase;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;
 import java.io.IOException;

@@ -3,6 +3,11 @@ package dev.tidings.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.postgres.fixtures.GrownTables;
+import dev.tidings.postgres.fixtures.PageCount;
+import dev.tidings.postgres.fixtures.Statements;
+import dev.tidings.postgres.fixtures.WaitStatements;
+import dev.tidings.postgres.internal.schema.MigrationScripts;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.OutboxRecord;

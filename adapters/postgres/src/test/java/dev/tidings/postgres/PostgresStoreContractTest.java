@@ -1,5 +1,6 @@
 package dev.tidings.postgres;
 
+import dev.tidings.postgres.fixtures.SharedSchema;
 import dev.tidings.testkit.contract.store.StoreContract;
 import dev.tidings.testkit.contract.store.StoreFixture;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.postgres.fixtures.OwnSchema;
+import dev.tidings.postgres.fixtures.SharedDatabase;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.contract.transactions.TransactionsContract;

@@ -1,5 +1,6 @@
 package dev.tidings.postgres;
 
+import dev.tidings.postgres.fixtures.PageCount;
 import java.sql.SQLException;
 import java.util.Map;
 import javax.sql.DataSource;

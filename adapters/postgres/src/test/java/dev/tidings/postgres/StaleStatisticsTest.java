@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.postgres.fixtures.DeadRows;
+import dev.tidings.postgres.fixtures.World;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;

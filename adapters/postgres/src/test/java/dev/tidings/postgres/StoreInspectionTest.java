@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.postgres.fixtures.OwnSchema;
+import dev.tidings.postgres.fixtures.SharedSchema;
 import dev.tidings.saga.Sagas.SagaView;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.testkit.contract.store.StoreSteps;

@@ -1,0 +1,168 @@
+package dev.tidings.postgres.internal.inbox;
+
+import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.HeldWrites;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.jdbc.SqlArrays;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
+import dev.tidings.spi.store.DeduplicationResult;
+import dev.tidings.spi.store.Inbox;
+import dev.tidings.spi.store.InboxKey;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.PSQLState;
+
+/** The inbox: one partition for each day of the messages' own times. */
+public final class PostgresInbox implements Inbox {
+
+    /** The error of an insert that waited for {@code inbox_rest} while its day got a partition. */
+    private static final String MEANWHILE_ANOTHER_PARTITION = "23514";
+
+    /** Tells the caller to retry. */
+    private static final String SERIALIZATION_FAILURE = "40001";
+
+    /** For the usual case: one message that needs no search. */
+    private static final String LOOK = "select {schema}.inbox_lookup(?, ?, ?, ?, ?)";
+
+    private static final String LOOK_FOR_ALL =
+            "select {schema}.inbox_lookup_all(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[], ?::boolean[])";
+
+    /** If another transaction is inserting the same key, this waits for its end. */
+    private static final String ADD = "insert into {schema}.inbox (consumer, source, id, time) values (?, ?, ?, ?)";
+
+    /** Inserts in the order of the key. In different orders, two transactions with the same messages would deadlock. */
+    private static final String ADD_ALL = """
+        insert into {schema}.inbox (consumer, source, id, time)
+        select k.consumer, k.source, k.id, k.time
+          from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[]) k(consumer, source, id, time)
+         order by k.consumer, k.source, k.id, k.time""";
+
+    /** A held write lacks this, because a duplicate must keep the commit behind it from running. */
+    private static final String UNLESS_KNOWN = " on conflict do nothing";
+
+    private final Database database;
+    private final InboxUpkeep upkeep;
+    private final String look;
+    private final String lookForAll;
+    private final String add;
+    private final String addAll;
+
+    public PostgresInbox(Database database, Schema schema, boolean changesPartitions) {
+        this.database = database;
+        this.upkeep = new InboxUpkeep(database, schema, changesPartitions);
+        this.look = schema.in(LOOK);
+        this.lookForAll = schema.in(LOOK_FOR_ALL);
+        this.add = schema.in(ADD);
+        this.addAll = schema.in(ADD_ALL);
+    }
+
+    @Override
+    public List<DeduplicationResult> look(List<Sought> messages) throws SQLException {
+        boolean isUsual = messages.size() == 1 && !needsSearch(messages.getFirst());
+        return database.call(connection -> {
+            try (var statement = connection.prepareStatement(isUsual ? look : lookForAll)) {
+                if (isUsual) bind(statement, messages.getFirst());
+                else bind(statement, messages);
+                var sightings = new ArrayList<DeduplicationResult>(messages.size());
+                try (var rows = statement.executeQuery()) {
+                    while (rows.next()) sightings.add(DeduplicationResult.valueOf(rows.getString(1)));
+                }
+                return sightings;
+            }
+        });
+    }
+
+    private static void bind(PreparedStatement statement, Sought message) throws SQLException {
+        statement.setString(bindOne(statement, 0, message.key()) + 1, message.subject());
+    }
+
+    private static void bind(PreparedStatement statement, List<Sought> messages) throws SQLException {
+        int i = bindAll(statement, 0, messages.stream().map(Sought::key).toList());
+        statement.setArray(++i, SqlArrays.of(statement.getConnection(), "text", messages, Sought::subject));
+        statement.setArray(++i, SqlArrays.of(statement.getConnection(), "bool", messages, PostgresInbox::needsSearch));
+    }
+
+    private static boolean needsSearch(Sought message) {
+        return InboxRows.needsSearch(message.key());
+    }
+
+    @Override
+    public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
+        var rows = new ArrayList<InboxKey>(keys.size());
+        for (var key : keys) rows.addAll(InboxRows.of(key));
+        var insert = rows.size() == 1 ? add : addAll;
+        HeldWrites.Binding binding = (statement, before) ->
+                rows.size() == 1 ? bindOne(statement, before, rows.getFirst()) : bindAll(statement, before, rows);
+        var held = HeldWrites.of(transaction);
+        if (held != null) {
+            held.add(insert, binding, () -> "the inbox refused a statement");
+            return true;
+        }
+        try (var statement = transaction.prepareStatement(insert + UNLESS_KNOWN)) {
+            var unused = binding.bind(statement, 0);
+            return statement.executeUpdate() == rows.size();
+        } catch (SQLException e) {
+            throw asConflict(e);
+        }
+    }
+
+    /** Returns the exception for held writes, among which an entry of the inbox may be. */
+    public static RuntimeException failureOfHeld(String what, SQLException cause) {
+        return isDuplicate(cause) ? new LastWrites.DuplicateException() : LastWrites.failure(what, asConflict(cause));
+    }
+
+    /** Returns whether a held write has failed because the inbox has its key. */
+    private static boolean isDuplicate(SQLException failure) {
+        return PSQLState.UNIQUE_VIOLATION.getState().equals(failure.getSQLState()) && isOfInbox(failure);
+    }
+
+    /** Returns the failure of an insert as a conflict, if its repetition will succeed. */
+    private static SQLException asConflict(SQLException failure) {
+        return MEANWHILE_ANOTHER_PARTITION.equals(failure.getSQLState()) && isOfInbox(failure)
+                ? new SQLTransactionRollbackException(
+                        "the inbox has just got a new partition", SERIALIZATION_FAILURE, failure)
+                : failure;
+    }
+
+    private static boolean isOfInbox(SQLException failure) {
+        for (var each : failure) {
+            var error = each instanceof PSQLException ofDriver ? ofDriver.getServerErrorMessage() : null;
+            var table = error == null ? null : error.getTable();
+            if (table != null) return table.startsWith("inbox");
+        }
+        return false;
+    }
+
+    private static int bindOne(PreparedStatement statement, int before, InboxKey key) throws SQLException {
+        int i = before;
+        statement.setString(++i, key.consumer());
+        statement.setString(++i, key.source().toString());
+        statement.setString(++i, key.id());
+        SqlTimes.setTime(statement, ++i, key.time());
+        return i;
+    }
+
+    private static int bindAll(PreparedStatement statement, int before, List<InboxKey> keys) throws SQLException {
+        var connection = statement.getConnection();
+        int i = before;
+        statement.setArray(++i, SqlArrays.of(connection, "text", keys, InboxKey::consumer));
+        statement.setArray(++i, SqlArrays.of(connection, "text", keys, InboxKey::source));
+        statement.setArray(++i, SqlArrays.of(connection, "text", keys, InboxKey::id));
+        statement.setArray(++i, SqlArrays.of(connection, "timestamptz", keys, key -> SqlArrays.time(key.time())));
+        return i;
+    }
+
+    @Override
+    public void keep(Map<String, Instant> progress, Duration retention) throws SQLException {
+        upkeep.keep(progress, retention);
+    }
+}

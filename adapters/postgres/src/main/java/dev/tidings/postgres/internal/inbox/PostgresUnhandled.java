@@ -1,0 +1,197 @@
+package dev.tidings.postgres.internal.inbox;
+
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.jdbc.Sequences;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
+import dev.tidings.postgres.internal.jdbc.StoredProperties;
+import dev.tidings.postgres.internal.jdbc.StoredText;
+import dev.tidings.spi.store.Claimed;
+import dev.tidings.spi.store.Failure;
+import dev.tidings.spi.store.UnhandledMessage;
+import dev.tidings.spi.store.UnhandledMessages;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The storage of messages that have not taken effect, in {@code unhandled}. */
+public final class PostgresUnhandled implements UnhandledMessages {
+
+    /**
+     * Ignores a message that is stored already, or that has taken effect through another copy. Its tokens begin at
+     * random, because a promoted standby may draw the id of a lost row, whose claim an instance still holds.
+     */
+    private static final String STORE = """
+        insert into {schema}.unhandled
+               (state, due_at, attempts, ended, first_failure, last_failure, awaits_version_since, reason, detail, exception, stack,
+                queue, source, message_id, time, type, subject, correlation_id, blocks,
+                exchange, routing_key, properties, body, claim)
+        select ?, clock_timestamp() + ? * interval '1 ms', ?, ?, ?::timestamptz, ?::timestamptz, ?::timestamptz, ?, ?, ?, ?,
+               ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::jsonb, ?, (random() * 2 ^ 52)::bigint
+         where not {schema}.inbox_knows(?, ?, ?)
+        on conflict (queue, source, message_id) do nothing
+        returning id, claim""";
+
+    /** Only once, so that the deaths of a poison message are counted afterwards. */
+    private static final String TAKE_OVER = """
+            update {schema}.unhandled
+               set due_at = clock_timestamp() + ? * interval '1 ms', claim = claim + 1, attempts = attempts + 1,
+                   ended = attempts
+             where queue = ? and source = ? and message_id = ? and not blocks and reason is null and attempts <= 1
+               and not {schema}.inbox_knows(queue, source, message_id)
+            returning id, claim, attempts""";
+
+    /** A body that nobody could read does not prove that another body with its id is a duplicate. */
+    private static final String FREE_ID = """
+            update {schema}.unhandled set source = null, message_id = null, time = null
+             where queue = ? and source = ? and message_id = ? and body <> ?
+               and due_at is null and reason in ('invalid-data', 'malformed', 'too-large', 'too-deep')""";
+
+    /** With this lock, ids of a subject rise in the order of the commits. */
+    private static final String ALONE = "select {schema}.lock_subject(?, ?)";
+
+    private static final String IS_BLOCKED = "select {schema}.unhandled_is_blocked(?, ?)";
+
+    private final Database database;
+    private final Sequences sequences;
+    private final String store;
+    private final String takeOver;
+    private final String freeId;
+    private final String alone;
+    private final String isBlocked;
+
+    public PostgresUnhandled(Database database, Schema schema, Sequences sequences) {
+        this.database = database;
+        this.sequences = sequences;
+        this.store = schema.in(STORE);
+        this.takeOver = schema.in(TAKE_OVER);
+        this.freeId = schema.in(FREE_ID);
+        this.alone = schema.in(ALONE);
+        this.isBlocked = schema.in(IS_BLOCKED);
+    }
+
+    @Override
+    public void store(UnhandledMessage message, Failure failure) throws SQLException {
+        inOrder(message, connection -> insert(connection, message, KeptState.of(failure)));
+    }
+
+    @Override
+    public @Nullable Claimed begin(UnhandledMessage message, Duration lease) throws SQLException {
+        return inOrder(message, connection -> insert(connection, message, KeptState.begun(lease)));
+    }
+
+    @Override
+    public @Nullable Claimed takeOver(UnhandledMessage message, Duration lease) throws SQLException {
+        return database.<@Nullable Claimed>call(connection -> {
+            try (var statement = connection.prepareStatement(takeOver)) {
+                statement.setLong(1, lease.toMillis());
+                bindKey(statement, 1, message);
+                try (var row = statement.executeQuery()) {
+                    return row.next()
+                            ? new Claimed(row.getLong(1), row.getLong(2), message, row.getInt(3), 0, false, null)
+                            : null;
+                }
+            }
+        });
+    }
+
+    @Override
+    public boolean waitBehind(UnhandledMessage message) throws SQLException {
+        return inOrder(message, connection -> {
+            if (!isBlocked(connection, message)) return false;
+            insert(connection, message, KeptState.behind());
+            return true;
+        });
+    }
+
+    @Override
+    public boolean freeIdFor(UnhandledMessage corrected) throws SQLException {
+        return database.call(connection -> freeId(connection, corrected));
+    }
+
+    private boolean freeId(Connection connection, UnhandledMessage corrected) throws SQLException {
+        try (var statement = connection.prepareStatement(freeId)) {
+            statement.setBytes(
+                    bindKey(statement, 0, corrected) + 1, corrected.incoming().body());
+            return statement.executeUpdate() > 0;
+        }
+    }
+
+    /** Serializes the work for one subject, if its order matters. */
+    private <R extends @Nullable Object> R inOrder(UnhandledMessage message, Database.Work<R> work)
+            throws SQLException {
+        if (!message.blocks()) return database.call(work);
+        return database.transact(connection -> {
+            try (var statement = connection.prepareStatement(alone)) {
+                bindSubject(statement, message);
+                statement.execute();
+            }
+            return work.with(connection);
+        });
+    }
+
+    private boolean isBlocked(Connection connection, UnhandledMessage message) throws SQLException {
+        try (var statement = connection.prepareStatement(isBlocked)) {
+            bindSubject(statement, message);
+            try (var row = statement.executeQuery()) {
+                return row.next() && row.getBoolean(1);
+            }
+        }
+    }
+
+    private static void bindSubject(PreparedStatement statement, UnhandledMessage message) throws SQLException {
+        statement.setString(1, message.queue());
+        statement.setString(2, message.subject());
+    }
+
+    /** @return the new row as the claim of a first attempt; null if it is stored already, or has taken effect */
+    private @Nullable Claimed insert(Connection connection, UnhandledMessage message, KeptState state)
+            throws SQLException {
+        sequences.beforeDrawing(connection);
+        try (var statement = connection.prepareStatement(store)) {
+            int i = state.bind(statement, 0);
+            var failure = state.failure();
+            var failedNow = failure == null ? null : "now";
+            statement.setString(++i, failedNow);
+            statement.setString(++i, failedNow);
+            statement.setString(++i, failure != null && failure.awaitsVersion() ? "now" : null);
+            i = state.bindFailure(statement, i);
+            i = bindMessage(statement, i, message);
+            bindKey(statement, i, message);
+            try (var row = statement.executeQuery()) {
+                if (row.next()) return new Claimed(row.getLong(1), row.getLong(2), message, 1, 0, false, null);
+            }
+        }
+        return freeId(connection, message) ? insert(connection, message, state) : null;
+    }
+
+    private static int bindMessage(PreparedStatement statement, int before, UnhandledMessage message)
+            throws SQLException {
+        int i = bindKey(statement, before, message);
+        var key = message.key();
+        if (key == null) statement.setNull(++i, Types.TIMESTAMP_WITH_TIMEZONE);
+        else SqlTimes.setTime(statement, ++i, key.time());
+        var incoming = message.incoming();
+        statement.setString(++i, StoredText.orNull(message.type()));
+        statement.setString(++i, StoredText.orNull(message.subject()));
+        statement.setString(++i, StoredText.orNull(message.correlationId()));
+        statement.setBoolean(++i, message.blocks());
+        statement.setString(++i, StoredText.of(incoming.exchange()));
+        statement.setString(++i, StoredText.of(incoming.routingKey()));
+        statement.setString(++i, StoredProperties.write(incoming.properties()));
+        statement.setBytes(++i, incoming.body());
+        return i;
+    }
+
+    private static int bindKey(PreparedStatement statement, int before, UnhandledMessage message) throws SQLException {
+        int i = before;
+        var key = message.key();
+        statement.setString(++i, message.queue());
+        statement.setString(++i, key == null ? null : key.source().toString());
+        statement.setString(++i, key == null ? null : key.id());
+        return i;
+    }
+}

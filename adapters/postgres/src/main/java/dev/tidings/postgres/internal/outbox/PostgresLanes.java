@@ -1,0 +1,153 @@
+package dev.tidings.postgres.internal.outbox;
+
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.jdbc.SqlArrays;
+import dev.tidings.spi.store.Lane;
+import dev.tidings.spi.store.Lanes;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Leases on lanes, by the database's clock. */
+public final class PostgresLanes implements Lanes {
+
+    /**
+     * Extends only leases that have not ended. Another instance may take a lane as soon as its lease ends. The select sees
+     * the owner's own row as it was before.
+     */
+    private static final String RENEW = """
+        with me as (
+            insert into {schema}.outbox_relay (owner, expires_at, shares)
+            values (?, clock_timestamp() + ? * interval '1 ms', ?)
+            on conflict (owner) do update set expires_at = excluded.expires_at, shares = excluded.shares
+            returning owner, shares),
+        gone as (
+            delete from {schema}.outbox_relay where expires_at < clock_timestamp() - interval '1 minute'),
+        held as (
+            update {schema}.outbox_lane set expires_at = clock_timestamp() + ? * interval '1 ms'
+             where owner = ? and expires_at > clock_timestamp()
+            returning lane, epoch)
+        select alive.others + 1 as owners, alive.shares, held.lane, held.epoch,
+               exists (select from {schema}.outbox_lane l
+                        where l.lane = 0 and l.owner <> me.owner and l.expires_at > clock_timestamp()) as stands_by
+          from me
+         cross join lateral (select count(*) filter (where r.owner <> me.owner) as others,
+                                    bool_or(r.shares and (r.owner <> me.owner or me.shares)) as shares
+                               from {schema}.outbox_relay r where r.expires_at > clock_timestamp()) alive
+          left join held on true""";
+
+    /**
+     * Skips locked rows, so that two instances can take different lanes at the same time. Restores missing lanes for
+     * the next call: a copy of the schema without its rows has none. A join could repeat the search, and exceed the limit.
+     */
+    private static final String TAKE = """
+        with restored as (
+            insert into {schema}.outbox_lane (lane)
+            select n from generate_series(0, 63) n except select lane from {schema}.outbox_lane order by 1
+            on conflict do nothing)
+        update {schema}.outbox_lane l
+           set owner = ?, epoch = epoch + 1, expires_at = clock_timestamp() + ? * interval '1 ms'
+         where l.lane = any(array(select lane from {schema}.outbox_lane
+                                   where expires_at < clock_timestamp()
+                                   order by lane limit ? for update skip locked))
+        returning l.lane, l.epoch""";
+
+    private static final String RELEASE = """
+        update {schema}.outbox_lane set owner = null, expires_at = '-infinity'
+         where owner = ? and lane = any(?)""";
+
+    private static final String LEAVE = """
+        with gone as (delete from {schema}.outbox_relay where owner = ?)
+        update {schema}.outbox_lane set owner = null, expires_at = '-infinity' where owner = ?""";
+
+    private final Database database;
+    private final String renew;
+    private final String take;
+    private final String release;
+    private final String leave;
+
+    public PostgresLanes(Database database, Schema schema) {
+        this.database = database;
+        this.renew = schema.in(RENEW);
+        this.take = schema.in(TAKE);
+        this.release = schema.in(RELEASE);
+        this.leave = schema.in(LEAVE);
+    }
+
+    @Override
+    public Renewal renew(String owner, Duration lease) throws SQLException {
+        return renew(owner, lease, true).renewal();
+    }
+
+    @Override
+    public Share renew(String owner, Duration lease, boolean isBehind) throws SQLException {
+        return database.call(connection -> {
+            try (var statement = connection.prepareStatement(renew)) {
+                statement.setString(1, owner);
+                statement.setLong(2, lease.toMillis());
+                statement.setBoolean(3, isBehind);
+                statement.setLong(4, lease.toMillis());
+                statement.setString(5, owner);
+                return share(statement);
+            }
+        });
+    }
+
+    private static Share share(PreparedStatement statement) throws SQLException {
+        int owners = 1;
+        int share = 0;
+        var held = new HashMap<Integer, Long>();
+        try (var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                owners = rows.getInt("owners");
+                if (rows.getBoolean("shares")) share = Math.ceilDiv(Lane.COUNT, owners);
+                else share = rows.getBoolean("stands_by") ? 0 : Lane.COUNT;
+                int lane = rows.getInt("lane");
+                if (!rows.wasNull()) held.put(lane, rows.getLong("epoch"));
+            }
+        }
+        return new Share(new Renewal(held, owners), share);
+    }
+
+    @Override
+    public Map<Integer, Long> take(String owner, int atMost, Duration lease) throws SQLException {
+        return database.call(connection -> {
+            try (var statement = connection.prepareStatement(take)) {
+                statement.setString(1, owner);
+                statement.setLong(2, lease.toMillis());
+                statement.setInt(3, atMost);
+                var taken = new HashMap<Integer, Long>();
+                try (var rows = statement.executeQuery()) {
+                    while (rows.next()) taken.put(rows.getInt(1), rows.getLong(2));
+                }
+                return taken;
+            }
+        });
+    }
+
+    @Override
+    public void release(String owner, Collection<Integer> lanes) throws SQLException {
+        database.call(connection -> {
+            try (var statement = connection.prepareStatement(release)) {
+                statement.setString(1, owner);
+                statement.setArray(2, SqlArrays.of(connection, "int2", lanes, lane -> lane));
+                return statement.executeUpdate();
+            }
+        });
+    }
+
+    @Override
+    public void leave(String owner) throws SQLException {
+        database.call(connection -> {
+            try (var statement = connection.prepareStatement(leave)) {
+                statement.setString(1, owner);
+                statement.setString(2, owner);
+                return statement.executeUpdate();
+            }
+        });
+    }
+}

@@ -1,0 +1,176 @@
+package dev.tidings.postgres.internal.queues;
+
+import dev.tidings.postgres.PostgresBroker;
+import dev.tidings.spi.Delivery;
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.Topology;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One row of the table {@code consumer}, with its unsettled deliveries and its gathered acks. Thread-safe. */
+final class BrokerConsumer {
+
+    private static final Logger log = LoggerFactory.getLogger(PostgresBroker.class);
+    private static final int LARGEST_TAKE = 512;
+
+    /** How long work may wait for more. Deleting many rows costs little more than deleting one. */
+    static final Duration LINGER = Duration.ofMillis(20);
+
+    /** @param bindings null unless the queue is temporary */
+    record Request(
+            BrokerSession session,
+            UUID id,
+            String address,
+            boolean isExclusive,
+            @Nullable Set<Topology.Binding> bindings) {}
+
+    /** A consumer's part of one statement. */
+    record Turn(BrokerConsumer consumer, List<Long> acks, List<Long> requeues, int wanted) {}
+
+    /** A message that is taken, but not read yet. */
+    record Claim(BrokerConsumer consumer, long id, boolean isRedelivered) {}
+
+    private final BrokerConsumption consumption;
+    private final Request request;
+    private final long queue;
+    private final Runnable changed;
+    private volatile boolean hasEnded;
+
+    // Guarded by this.
+    private final List<Long> acks = new ArrayList<>();
+    private final List<Long> requeues = new ArrayList<>();
+    private long firstAckAt;
+    private int unsettled;
+    private boolean expectsMessages = true;
+
+    BrokerConsumer(BrokerConsumption consumption, Request request, long queue, Runnable changed) {
+        this.consumption = consumption;
+        this.request = request;
+        this.queue = queue;
+        this.changed = changed;
+    }
+
+    UUID id() {
+        return request.id();
+    }
+
+    long queue() {
+        return queue;
+    }
+
+    String name() {
+        return consumption.name();
+    }
+
+    String address() {
+        return request.address();
+    }
+
+    boolean hasSession() {
+        return request.session().isOpen();
+    }
+
+    private boolean isOpen() {
+        return !hasEnded && !consumption.isGivenBack() && hasSession();
+    }
+
+    void end() {
+        hasEnded = true;
+    }
+
+    synchronized void expectMessages() {
+        expectsMessages = true;
+    }
+
+    synchronized boolean hasWork() {
+        return !acks.isEmpty() || !requeues.isEmpty() || wanted() > 0;
+    }
+
+    /** Other work can wait a moment, so that more of it shares a statement. */
+    synchronized boolean hasUrgentWork() {
+        return 2 * wanted() >= Math.min(consumption.prefetch(), LARGEST_TAKE);
+    }
+
+    /** Returns whether only the row is left to delete. */
+    synchronized boolean isFinished() {
+        return !hasWork() && (!isOpen() || (consumption.isClosed() && unsettled == 0));
+    }
+
+    private int wanted() {
+        return expectsMessages && !consumption.isClosed() && !hasEnded
+                ? Math.min(consumption.prefetch() - unsettled, LARGEST_TAKE)
+                : 0;
+    }
+
+    synchronized Turn nextTurn() {
+        boolean acksWait = hasUrgentWork() && System.nanoTime() - firstAckAt < LINGER.toNanos();
+        var turn = new Turn(this, acksWait ? List.of() : List.copyOf(acks), List.copyOf(requeues), wanted());
+        if (!acksWait) acks.clear();
+        requeues.clear();
+        if (turn.wanted() > 0) expectsMessages = false;
+        return turn;
+    }
+
+    synchronized List<Claim> took(Turn turn, List<Long> ids, int redelivered) {
+        unsettled += ids.size();
+        if (!ids.isEmpty() && ids.size() == turn.wanted()) expectsMessages = true;
+        return IntStream.range(0, ids.size())
+                .mapToObj(i -> new Claim(this, ids.get(i), i < redelivered))
+                .toList();
+    }
+
+    /** If the receiver fails, all deliveries return together, which keeps their order. */
+    @SuppressWarnings("CatchingUnchecked") // the other consumers must go on
+    void deliver(Claim claim, @Nullable IncomingMessage message) {
+        try {
+            if (message == null) settle(claim.id(), true);
+            else if (consumption.isClosed()) settle(claim.id(), false);
+            else if (isOpen()) consumption.receiver().accept(new RowDelivery(claim, message, new AtomicBoolean()));
+        } catch (RuntimeException | Error e) {
+            end();
+            log.error("receiver failed; its messages come again, queue={}", name(), e);
+        }
+    }
+
+    private synchronized void settle(long id, boolean isDone) {
+        if (!isOpen()) return;
+        boolean hadWork = hasWork();
+        boolean wasUrgent = hasUrgentWork();
+        if (acks.isEmpty()) firstAckAt = System.nanoTime();
+        (isDone ? acks : requeues).add(id);
+        unsettled--;
+        if (!isDone) expectsMessages = true;
+        if (!hadWork || wasUrgent != hasUrgentWork()) changed.run();
+    }
+
+    private record RowDelivery(Claim claim, IncomingMessage message, AtomicBoolean isSettled) implements Delivery {
+
+        @Override
+        public boolean redelivered() {
+            return claim.isRedelivered();
+        }
+
+        @Override
+        public boolean open() {
+            return claim.consumer().isOpen();
+        }
+
+        @Override
+        public void ack() {
+            if (!isSettled.getAndSet(true)) claim.consumer().settle(claim.id(), true);
+        }
+
+        @Override
+        public void requeue() {
+            if (!isSettled.getAndSet(true)) claim.consumer().settle(claim.id(), false);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Deletes old rows. */
+@NullMarked
+package dev.tidings.postgres.internal.retention;
+
+import org.jspecify.annotations.NullMarked;
