@@ -1,4 +1,4 @@
-/** The connections of transactions, and the bounds of a handler. The owner of a transaction is in {@code publish}. */
+/** The owner of a transaction, its connection, and the bounds of a handler. */
 @NullMarked
 package dev.tidings.internal.transaction;
 
