@@ -1,5 +1,6 @@
 package dev.tidings.json;
 
+import dev.tidings.json.internal.values.DeclaredNulls;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.json.internal.values.Refusals;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageTypes;

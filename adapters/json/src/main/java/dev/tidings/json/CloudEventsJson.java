@@ -58,7 +58,7 @@ public final class CloudEventsJson {
     /**
      * Returns the format with the application's modules, mix-ins and naming for the data. They do not affect the
      * envelope, and the rules of this class override them. The mapper itself does not change. For
-     * {@code snake_case}, begin with the mapper of {@link MemberNames}, which also reads older data.
+     * {@code snake_case}, begin with the mapper of {@code MemberNames}, which also reads older data.
      */
     public static MessageFormat with(JsonMapper mapper, Limits limits) {
         return new CloudEventsFormat(requireNonNull(mapper, "mapper"), requireNonNull(limits, "limits"));

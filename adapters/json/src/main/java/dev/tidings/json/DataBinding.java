@@ -1,7 +1,18 @@
 package dev.tidings.json;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.json.DataSurvey.Findings;
+import dev.tidings.json.internal.values.DataSurvey;
+import dev.tidings.json.internal.values.DataSurvey.Findings;
+import dev.tidings.json.internal.values.InvalidDataException;
+import dev.tidings.json.internal.values.MapKeys;
+import dev.tidings.json.internal.values.OwnForms;
+import dev.tidings.json.internal.values.PersonalValues;
+import dev.tidings.json.internal.values.ReadableData;
+import dev.tidings.json.internal.values.Refusals;
+import dev.tidings.json.internal.values.StoredLimits;
+import dev.tidings.json.internal.values.StrictBinding;
+import dev.tidings.json.internal.values.Surrogates;
+import dev.tidings.json.internal.values.Zones;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.PersonalCipher;

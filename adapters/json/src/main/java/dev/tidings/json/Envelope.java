@@ -7,6 +7,7 @@ import dev.tidings.AttributeRules;
 import dev.tidings.Correlation;
 import dev.tidings.Message;
 import dev.tidings.json.Attributes.Kind;
+import dev.tidings.json.internal.values.Quoted;
 import dev.tidings.spi.IncomingMessage;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -3,6 +3,8 @@ package dev.tidings.json;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Message;
+import dev.tidings.json.internal.values.InvalidDataException;
+import dev.tidings.json.internal.values.Refusals;
 import java.io.OutputStream;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package dev.tidings.json;
 
 import dev.tidings.internal.records.Nullness;
+import dev.tidings.json.internal.values.DeclaredNulls;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;

@@ -1,6 +1,8 @@
 package dev.tidings.json;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.json.internal.values.Difference;
+import dev.tidings.json.internal.values.Refusals;
 import dev.tidings.spi.InvalidMessageException;
 import java.io.ByteArrayOutputStream;
 import java.util.Set;
@@ -16,7 +18,7 @@ import tools.jackson.databind.PropertyNamingStrategies.NamingBase;
 
 /**
  * Reads written data again, and refuses it unless it is equal. It does so for each value of a type that
- * {@link DataSurvey} doubts. Of another type it reads only the first value, which tests constructors and mapper.
+ * {@code DataSurvey} doubts. Of another type it reads only the first value, which tests constructors and mapper.
  * Thread-safe.
  */
 final class ReadBack {

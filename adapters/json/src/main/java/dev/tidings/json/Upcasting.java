@@ -1,6 +1,7 @@
 package dev.tidings.json;
 
 import dev.tidings.Upcaster;
+import dev.tidings.json.internal.values.StoredLimits;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.PersonalCipher;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.tidings.json.internal.values.Zones;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;

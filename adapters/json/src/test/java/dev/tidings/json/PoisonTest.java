@@ -11,6 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Limits;
+import dev.tidings.json.internal.values.Quoted;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.ConfigurationException;
 import dev.tidings.json.Kinds.Draw;
 import dev.tidings.json.Kinds.Kind;
+import dev.tidings.json.internal.values.Quoted;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PersonalCipher;

@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Records as applications write them. */
-final class Samples {
+public final class Samples {
 
     static final String ADA_ID = "6f9619ff-8b86-4d01-b42d-00cf4fc964ff";
 
@@ -30,8 +30,8 @@ final class Samples {
     private Samples() {}
 
     @EventType("user.created")
-    record UserCreated(@Subject UUID userId, String email, String name) {
-        UserCreated {
+    public record UserCreated(@Subject UUID userId, String email, String name) {
+        public UserCreated {
             if (name.isBlank()) throw new IllegalArgumentException("a blank name, of " + email);
         }
     }
@@ -64,14 +64,14 @@ final class Samples {
         @JsonSubTypes.Type(value = Card.class, name = "card"),
         @JsonSubTypes.Type(value = Cash.class, name = "cash")
     })
-    sealed interface Payment permits Card, Cash {}
+    public sealed interface Payment permits Card, Cash {}
 
     record Card(String digits) implements Payment {}
 
     record Cash() implements Payment {}
 
     @EventType("everything.happened")
-    record Everything(
+    public record Everything(
             int count,
             long total,
             double ratio,
@@ -94,7 +94,7 @@ final class Samples {
             @Nullable String remark,
             List<@Nullable String> gaps) {}
 
-    sealed interface OrderEnded permits OrderConfirmed, OrderRejected {}
+    public sealed interface OrderEnded permits OrderConfirmed, OrderRejected {}
 
     @EventType("order.confirmed")
     record OrderConfirmed(UUID orderId) implements OrderEnded {}

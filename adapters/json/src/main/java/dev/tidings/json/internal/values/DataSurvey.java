@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
@@ -49,7 +49,7 @@ import tools.jackson.databind.json.JsonMapper;
  * One walk through the declaration of a record, which decides how much its values must be checked. The lists name only
  * what is known to be safe; anything else is doubtful. Not thread-safe.
  */
-final class DataSurvey {
+public final class DataSurvey {
 
     /** Each value of these types is read back equal, or its serializer refuses it. */
     private static final Set<Class<?>> SAFE = Set.of(
@@ -112,7 +112,7 @@ final class DataSurvey {
      * @param isWrapped the data may have zones, and is inside an object or array that names its type
      * @param keyWithoutText describes a map whose keys cannot be written; null if there is none
      */
-    record Findings(
+    public record Findings(
             boolean isDoubtful,
             boolean hasOwnForm,
             boolean mayHaveZones,
@@ -125,7 +125,7 @@ final class DataSurvey {
         this.keys = keys;
     }
 
-    static Findings of(Class<?> dataClass, JsonMapper mapper, OwnForms ownForms, MapKeys keys) {
+    public static Findings of(Class<?> dataClass, JsonMapper mapper, OwnForms ownForms, MapKeys keys) {
         var survey = new DataSurvey(mapper, ownForms, keys);
         survey.visit(mapper.constructType(dataClass), "$");
         var mayHaveZones = survey.mayHaveZones || collectsUnknownMembers(dataClass);

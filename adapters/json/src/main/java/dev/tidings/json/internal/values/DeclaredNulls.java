@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -26,10 +26,10 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 
 /** Null rules for Jackson: a component of a record may be null or missing only if its declaration says so. */
-final class DeclaredNulls extends NopAnnotationIntrospector {
+public final class DeclaredNulls extends NopAnnotationIntrospector {
 
     /** Some annotations of this name, such as that of JetBrains, are not visible at run time. */
-    static final String IMPORT = " (import org.jspecify.annotations.Nullable)";
+    public static final String IMPORT = " (import org.jspecify.annotations.Nullable)";
 
     private static final long serialVersionUID = 1;
 
@@ -73,7 +73,7 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
         return component != null && refusesNullElements(component);
     }
 
-    static boolean refusesNullElements(RecordComponent component) {
+    public static boolean refusesNullElements(RecordComponent component) {
         return contentNulls(component) == Nulls.FAIL;
     }
 
@@ -109,7 +109,7 @@ final class DeclaredNulls extends NopAnnotationIntrospector {
     }
 
     /** Returns the component for a parameter of the canonical constructor, or null for another parameter. */
-    static @Nullable RecordComponent componentOf(AnnotatedParameter parameter) {
+    public static @Nullable RecordComponent componentOf(AnnotatedParameter parameter) {
         var components = parameter.getDeclaringClass().getRecordComponents();
         return components != null && components.length == parameter.getOwner().getParameterCount()
                 ? components[parameter.getIndex()]

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +17,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tidings.EventType;
 import dev.tidings.Limits;
 import dev.tidings.Personal;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.json.Route;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.PersonalCipher;
 import java.math.BigDecimal;

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -27,13 +27,13 @@ import tools.jackson.databind.ser.jdk.JDKKeySerializers;
  * {@code toString}, such as {@code Sku[code=a]}, and pass all of it to the constructor. Stored data may have this form,
  * so it is read too. A key for which the application has chosen a text keeps that text.
  */
-final class MapKeys extends SimpleModule {
+public final class MapKeys extends SimpleModule {
 
     private static final long serialVersionUID = 1;
 
     private final JsonMapper application;
 
-    MapKeys(JsonMapper application) {
+    public MapKeys(JsonMapper application) {
         super("tidings-map-keys");
         this.application = application;
         setDefaultNullKeySerializer(new RefusesNull());

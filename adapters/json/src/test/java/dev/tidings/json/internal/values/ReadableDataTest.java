@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.tidings.ConfigurationException;
 import dev.tidings.EventType;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.json.Samples;
 import dev.tidings.spi.MessageTypes;
 import java.util.List;
 import java.util.Map;

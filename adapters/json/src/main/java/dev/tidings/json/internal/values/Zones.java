@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import dev.tidings.spi.PersonalCipher;
 import java.time.DateTimeException;
@@ -41,9 +41,9 @@ import tools.jackson.databind.util.TokenBuffer;
  * suffix such as {@code [Europe/Berlin]}. The data gets one more member, which other readers ignore:
  * {@code "tidings:zones":{"/at":"Europe/Berlin"}}. Its names are JSON Pointers.
  */
-final class Zones {
+public final class Zones {
 
-    static final String MEMBER = "tidings:zones";
+    public static final String MEMBER = "tidings:zones";
 
     /**
      * By the very string that the buffer holds for a time. A deserializer cannot ask its parser for the pointer: Jackson
@@ -64,12 +64,12 @@ final class Zones {
      *
      * @param isWrapped whether the record is inside an object or array that names its type. Readers allow nothing else there
      */
-    static JsonGenerator noting(JsonGenerator json, boolean isWrapped) {
+    public static JsonGenerator noting(JsonGenerator json, boolean isWrapped) {
         return new Noting(json, isWrapped);
     }
 
     /** Reads the value at the parser's current token with its zones, and leaves the parser at its last token. */
-    static Object read(ObjectReader reader, JsonParser parser, boolean isWrapped) {
+    public static Object read(ObjectReader reader, JsonParser parser, boolean isWrapped) {
         var data = TokenBuffer.forBuffering(parser, ObjectReadContext.empty()).overrideParentContext(null);
         var byPointer = new HashMap<String, String>();
         split(parser, isWrapped, data, byPointer);

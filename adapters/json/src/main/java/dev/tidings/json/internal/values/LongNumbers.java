@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -11,9 +11,9 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.jdk.NumberSerializer;
 
 /** Refuses to write a number that has more digits than a reader accepts. */
-final class LongNumbers extends ValueSerializerModifier {
+public final class LongNumbers extends ValueSerializerModifier {
 
-    static final int MOST_DIGITS = 1000;
+    public static final int MOST_DIGITS = 1000;
 
     private static final long serialVersionUID = 1;
 

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import dev.tidings.internal.records.KotlinMetadata;
 import java.lang.reflect.Array;
@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
  * @param path without keys of maps, which may be personal
  * @param fault completes a sentence that begins with the path, and names a remedy
  */
-record Difference(String path, String fault) {
+public record Difference(String path, String fault) {
 
     private static final String OTHER_VALUE = "would be read back as another value. Use a type that JSON can hold, and"
             + " let each constructor keep a value that it has made before";
@@ -41,7 +41,7 @@ record Difference(String path, String fault) {
     private static final String OTHER_ORDER =
             "would be read back in another order. Set the comparator in the record's constructor, or use a List";
 
-    static @Nullable Difference between(Object written, Object read, OwnForms ownForms) {
+    public static @Nullable Difference between(Object written, Object read, OwnForms ownForms) {
         return new Search(ownForms, written.getClass()).in(written, read);
     }
 

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +13,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tidings.ConfigurationException;
 import dev.tidings.EventType;
 import dev.tidings.Limits;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.json.Kinds;
+import dev.tidings.json.Route;
 import dev.tidings.spi.MessageFormat;
 import java.math.BigDecimal;
 import java.math.BigInteger;

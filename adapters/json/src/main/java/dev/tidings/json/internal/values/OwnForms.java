@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The types and components whose JSON the application has chosen, by an annotation or in its mapper. Such a form may
  * lose something on purpose, such as the seconds of a time. Thread-safe.
  */
-final class OwnForms {
+public final class OwnForms {
 
     private static final Set<Class<?>> CHOICES = Set.of(
             JacksonInject.class,
@@ -68,7 +68,7 @@ final class OwnForms {
     private final JsonMapper strict;
     private final Map<Class<?>, Boolean> types = new ConcurrentHashMap<>();
 
-    OwnForms(JsonMapper application, JsonMapper strict) {
+    public OwnForms(JsonMapper application, JsonMapper strict) {
         this.application = application;
         this.strict = strict;
     }

@@ -1,10 +1,11 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tidings.Limits;
 import dev.tidings.Personal;
+import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.PersonalCipher;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;

@@ -1,14 +1,14 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import java.util.HexFormat;
 
 /** Unpaired surrogates, such as half of an emoji. UTF-8 has no form for them, so a database would store a {@code ?}. */
-final class Surrogates {
+public final class Surrogates {
 
     private Surrogates() {}
 
     /** Returns the same JSON with an escape for each unpaired surrogate. */
-    static String escapedIn(String json) {
+    public static String escapedIn(String json) {
         if (!hasUnpaired(json)) return json;
         var escaped = new StringBuilder(json.length());
         json.codePoints().forEach(each -> {

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.DeserializationFeature;
@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 /** Rules for data that override the application's mapper: nothing is converted, guessed or filled in. */
-final class StrictBinding {
+public final class StrictBinding {
 
     private StrictBinding() {}
 
@@ -20,7 +20,7 @@ final class StrictBinding {
      * @param personal finds the personal components
      * @param allowsNulls whether a component may be null without declaring it
      */
-    static JsonMapper of(JsonMapper mapper, AnnotationIntrospector personal, boolean allowsNulls) {
+    public static JsonMapper of(JsonMapper mapper, AnnotationIntrospector personal, boolean allowsNulls) {
         var builder = mapper.rebuild();
         refuseConversions(builder);
         keepTimesAndNames(builder);

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
@@ -9,10 +9,10 @@ import tools.jackson.databind.json.JsonMapper;
  * The limits for data in a database. The writer keeps those of the application's mapper, with which each release reads.
  * The reader accepts more, because an event that is stored must stay readable. Immutable.
  */
-final class StoredLimits {
+public final class StoredLimits {
 
     /** Creates parsers that limit only the depth, which protects the stack. */
-    static final JsonFactory WIDE = JsonFactory.builder()
+    public static final JsonFactory WIDE = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(1000)
                     .maxNameLength(Integer.MAX_VALUE)
@@ -26,7 +26,7 @@ final class StoredLimits {
     /** No text up to this length can break a limit that the writer has not checked already. */
     private final long surelyWithin;
 
-    StoredLimits(JsonMapper mapper) {
+    public StoredLimits(JsonMapper mapper) {
         this.mapper = mapper;
         var reading = mapper.tokenStreamFactory().streamReadConstraints();
         var writing = mapper.tokenStreamFactory().streamWriteConstraints();
@@ -41,7 +41,7 @@ final class StoredLimits {
     }
 
     /** @throws IllegalArgumentException if the mapper would not read the text */
-    void require(String text, Class<?> dataClass) {
+    public void require(String text, Class<?> dataClass) {
         if (text.length() <= surelyWithin) return;
         try (var parser = mapper.createParser(text)) {
             try {

@@ -1,17 +1,17 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 /** Text from outside, made safe for errors, log lines and headers: one short line of visible ASCII. */
-final class Quoted {
+public final class Quoted {
 
     private static final int LONGEST = 100;
 
     private Quoted() {}
 
-    static String text(String outside) {
+    public static String text(String outside) {
         return "'" + bare(outside) + "'";
     }
 
-    static String bare(String outside) {
+    public static String bare(String outside) {
         var shown = new StringBuilder();
         for (int i = 0; i < outside.length() && shown.length() < LONGEST; i++) append(shown, outside.charAt(i));
         if (shown.length() >= LONGEST && outside.length() > LONGEST) shown.append("...");

@@ -1,11 +1,11 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DatabindException;
 
 /** A value that no message may have. The fault is in the data, not in its class. */
-final class InvalidDataException extends DatabindException {
+public final class InvalidDataException extends DatabindException {
 
     private static final long serialVersionUID = 1;
 

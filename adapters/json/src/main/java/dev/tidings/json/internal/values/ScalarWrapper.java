@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.util.Set;

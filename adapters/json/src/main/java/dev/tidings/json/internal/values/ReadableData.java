@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.records.RecordAdvice;
@@ -22,7 +22,7 @@ import tools.jackson.databind.util.ClassUtil;
  * The search for components of an abstract type, or without a creator, that Jackson cannot read. Jackson itself reports them only at the first
  * message. Custom deserializers are not checked.
  */
-final class ReadableData {
+public final class ReadableData {
 
     private final Class<?> dataClass;
     private final DeserializationContext context;
@@ -34,7 +34,7 @@ final class ReadableData {
     }
 
     /** @throws ConfigurationException if no message could be read into the type; names the class */
-    static void require(Class<?> dataClass, JsonMapper mapper) {
+    public static void require(Class<?> dataClass, JsonMapper mapper) {
         var context = mapper._deserializationContext();
         try {
             var reader = context.findRootValueDeserializer(mapper.constructType(dataClass));

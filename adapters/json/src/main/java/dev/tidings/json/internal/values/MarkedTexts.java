@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import static dev.tidings.spi.PersonalCipher.MARK;
 

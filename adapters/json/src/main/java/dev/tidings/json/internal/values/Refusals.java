@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
@@ -24,7 +24,7 @@ import tools.jackson.databind.exc.ValueInstantiationException;
  * Refusals for Jackson's exceptions. Jackson quotes the text, which may hold personal data, so a refusal contains
  * neither its message nor the exception.
  */
-final class Refusals {
+public final class Refusals {
 
     private static final int LONGEST_PATH = 256;
 
@@ -35,7 +35,7 @@ final class Refusals {
     private Refusals() {}
 
     /** Returns the refusal of a body that is not one JSON document within the limits. */
-    static InvalidMessageException unreadable(JacksonException e, JsonParser parser, Limits limits) {
+    public static InvalidMessageException unreadable(JacksonException e, JsonParser parser, Limits limits) {
         var tooMuch = e instanceof StreamConstraintsException;
         if (tooMuch && parser.streamReadContext().getNestingDepth() > limits.maxDepth())
             return new InvalidMessageException(
@@ -50,7 +50,7 @@ final class Refusals {
     }
 
     /** Returns the refusal of data that does not fit the record. */
-    static RuntimeException unfit(JacksonException e, Class<?> dataClass, String place) {
+    public static RuntimeException unfit(JacksonException e, Class<?> dataClass, String place) {
         if (e instanceof InvalidDefinitionException)
             return new ConfigurationException(
                     dataClass.getName() + " cannot be read from JSON: " + e.getOriginalMessage() + ". See "
@@ -62,7 +62,7 @@ final class Refusals {
                 "the data does not fit " + dataClass.getSimpleName() + ": " + path(place, e) + " " + what(e));
     }
 
-    static InvalidMessageException misread(Class<?> dataClass, String place) {
+    public static InvalidMessageException misread(Class<?> dataClass, String place) {
         return new InvalidMessageException(
                 Reason.INVALID_DATA,
                 "the data does not fit " + dataClass.getSimpleName() + ": " + place + " is nested differently");
@@ -91,7 +91,7 @@ final class Refusals {
      * Throws the exception of Tidings that Jackson has wrapped, if there is one, such as an outage of the database with
      * the keys.
      */
-    static void throwOwn(JacksonException e) {
+    public static void throwOwn(JacksonException e) {
         if (e.getCause() instanceof TidingsException cause) throw cause;
     }
 
@@ -105,7 +105,7 @@ final class Refusals {
     }
 
     /** Returns a path such as {@code $.data.lines[2].sku}. Below a record with personal data, it omits the keys of maps. */
-    static String path(String place, JacksonException e) {
+    public static String path(String place, JacksonException e) {
         var path = new StringBuilder(place);
         var mayBePersonal = false;
         for (var step : e.getPath()) {

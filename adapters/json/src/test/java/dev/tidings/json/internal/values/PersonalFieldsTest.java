@@ -1,9 +1,10 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Personal;
+import dev.tidings.json.CloudEventsJson;
 import org.junit.jupiter.api.Test;
 
 class PersonalFieldsTest {

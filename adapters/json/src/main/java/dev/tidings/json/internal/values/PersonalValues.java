@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.spi.PersonalCipher;
@@ -25,7 +25,7 @@ import tools.jackson.databind.jsontype.TypeDeserializer;
 import tools.jackson.databind.jsontype.TypeSerializer;
 
 /** Encryption of components with {@link dev.tidings.Personal}. Values that are still encrypted are read as erased. */
-final class PersonalValues extends NopAnnotationIntrospector {
+public final class PersonalValues extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1;
 

@@ -1,4 +1,4 @@
-package dev.tidings.json;
+package dev.tidings.json.internal.values;
 
 import dev.tidings.ConfigurationException;
 import java.lang.reflect.Method;
