@@ -15,7 +15,7 @@ import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.monitoring.Listeners;
 import dev.tidings.internal.monitoring.MessageCounts;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;

@@ -2,7 +2,7 @@ package dev.tidings.internal.consumer;
 
 import dev.tidings.internal.consumer.concurrency.SubjectOrder;
 import dev.tidings.internal.consumer.intake.InboundMessage;
-import dev.tidings.internal.publish.TransactionOrder;
+import dev.tidings.internal.transaction.TransactionOrder;
 import dev.tidings.spi.Environment;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

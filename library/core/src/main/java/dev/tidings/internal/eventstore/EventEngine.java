@@ -6,7 +6,7 @@ import dev.tidings.eventstore.PersonErased;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.personal.KeyedFormat;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;

@@ -11,7 +11,7 @@ import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StoredEvent;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.monitoring.HandlerWatch;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.ProjectionLog;

@@ -2,7 +2,7 @@ package dev.tidings.internal.eventstore;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.ProjectionLog;
 import dev.tidings.spi.store.ProjectionLog.Lease;

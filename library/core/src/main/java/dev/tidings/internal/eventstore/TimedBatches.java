@@ -10,7 +10,7 @@ import dev.tidings.internal.consumer.pipeline.NotBegunException;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.context.Interception.Sharing;
 import dev.tidings.internal.personal.UsedKeys;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.ProjectionLog.Permit;

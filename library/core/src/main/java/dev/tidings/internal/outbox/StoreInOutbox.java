@@ -1,11 +1,11 @@
 package dev.tidings.internal.outbox;
 
-import static dev.tidings.internal.publish.LastWrites.failure;
+import static dev.tidings.internal.transaction.LastWrites.failure;
 
 import dev.tidings.AlreadyScheduledException;
-import dev.tidings.internal.publish.JoinedConnection;
-import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.internal.transaction.JoinedConnection;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.PendingMessage;

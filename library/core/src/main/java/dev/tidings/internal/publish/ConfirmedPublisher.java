@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Publishes directly to the broker and waits for the verdict. It sends a whole batch before it waits. */
-final class ConfirmedPublisher implements Publisher, PublishStrategy {
+public final class ConfirmedPublisher implements Publisher, PublishStrategy {
 
     private static final Logger log = LoggerFactory.getLogger(Publisher.class);
 
     private final Broker broker;
     private final MessageFactory factory;
 
-    ConfirmedPublisher(Broker broker, MessageFactory factory) {
+    public ConfirmedPublisher(Broker broker, MessageFactory factory) {
         this.broker = broker;
         this.factory = factory;
     }

@@ -29,7 +29,7 @@ public final class KeyedPublish {
         return isForSaga(pending) ? pending.message().properties().correlationId() : pending.subject();
     }
 
-    static boolean isForSaga(PendingMessage pending) {
+    public static boolean isForSaga(PendingMessage pending) {
         var message = pending.message();
         return message.exchange().isEmpty() && ReturnAddress.isQueue(message.routingKey());
     }

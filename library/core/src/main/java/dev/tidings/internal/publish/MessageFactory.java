@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates messages from the data of the application, and encodes them for the broker. Thread-safe. */
-final class MessageFactory {
+public final class MessageFactory {
 
     /** Later times do not fit into an id. */
     private static final Instant LATEST_ID = Instant.parse("6000-01-01T00:00:00Z");
@@ -41,7 +41,7 @@ final class MessageFactory {
     private final RoutingKeys keys;
     private final PublishedTypes published = new PublishedTypes();
 
-    MessageFactory(
+    public MessageFactory(
             URI source,
             MessageTypes types,
             MessageFormat format,
@@ -59,10 +59,10 @@ final class MessageFactory {
     }
 
     /** A message that is not encoded yet. Its data may be a carrier. */
-    record Routed<T>(Message<T> message, MessageType type, String exchange, String routingKey) {}
+    public record Routed<T>(Message<T> message, MessageType type, String exchange, String routingKey) {}
 
     /** Creates a message. Without a correlation in the options, it starts a new chain. */
-    <T extends Record> Routed<T> message(T data, PublishOptions given) {
+    public <T extends Record> Routed<T> message(T data, PublishOptions given) {
         var type = types.typeOfData(data);
         var options = CauseMarks.onto(interception.publishing(data, given));
         // One reading for id and time: an inbox then needs only one row and one lookup.
@@ -90,27 +90,27 @@ final class MessageFactory {
     }
 
     /** Creates a message for later. Its generated id holds the due time, because a retention counts from that time. */
-    <T extends Record> Routed<T> scheduled(T data, Instant due, PublishOptions options) {
+    public <T extends Record> Routed<T> scheduled(T data, Instant due, PublishOptions options) {
         boolean getsDueId = options.id() == null && due.isAfter(environment.now()) && due.isBefore(LATEST_ID);
         return message(data, (getsDueId ? options.id(ids.at(due).toString()) : options).time(due));
     }
 
     /** Refuses options with an id, because the messages of a batch cannot share it. */
-    static PublishOptions forEach(PublishOptions options) {
+    public static PublishOptions forEach(PublishOptions options) {
         if (options.id() != null)
             throw new IllegalArgumentException("messages of a batch cannot share the id " + options.id());
         return options;
     }
 
-    Interception interception() {
+    public Interception interception() {
         return interception;
     }
 
-    PublishedTypes published() {
+    public PublishedTypes published() {
         return published;
     }
 
-    URI source() {
+    public URI source() {
         return source;
     }
 
@@ -120,7 +120,7 @@ final class MessageFactory {
      * @param transaction supplies the connection for the keys of personal data; null if there is none
      * @throws IllegalArgumentException if no subscriber could read one of them
      */
-    List<PendingMessage> pending(List<? extends Routed<?>> messages, @Nullable Supplier<Connection> transaction) {
+    public List<PendingMessage> pending(List<? extends Routed<?>> messages, @Nullable Supplier<Connection> transaction) {
         var writing = transaction == null ? format : format.in(transaction);
         return messages.stream().map(message -> pending(message, writing)).toList();
     }

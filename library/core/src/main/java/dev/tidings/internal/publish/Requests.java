@@ -42,7 +42,7 @@ public final class Requests implements Requester {
     private final ReplyQueue replies;
     private final Map<Class<?>, MessageTypes> repliesByCommand = new ConcurrentHashMap<>();
 
-    Requests(
+    public Requests(
             Broker broker,
             MessageFactory factory,
             MessageFormat format,

@@ -1,8 +1,8 @@
 package dev.tidings.internal.saga;
 
-import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.saga.Node.CommandStep;
 import dev.tidings.internal.saga.StepState.Active;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaStore.Timers;

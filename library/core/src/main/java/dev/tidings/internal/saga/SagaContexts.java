@@ -4,7 +4,7 @@ import dev.tidings.Message;
 import dev.tidings.Transaction;
 import dev.tidings.internal.context.ContextText;
 import dev.tidings.internal.context.Propagation;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.KeptSaga;
 import java.net.URI;

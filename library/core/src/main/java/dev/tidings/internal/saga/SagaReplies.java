@@ -8,7 +8,7 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.pipeline.KeptContext;
 import dev.tidings.internal.publish.ReturnAddress;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;

@@ -1,7 +1,7 @@
 package dev.tidings.internal.saga;
 
-import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.SagaWaits;

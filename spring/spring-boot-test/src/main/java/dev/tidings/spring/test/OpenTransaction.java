@@ -1,6 +1,6 @@
 package dev.tidings.spring.test;
 
-import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
-import dev.tidings.internal.publish.TransactionOrder;
+import dev.tidings.internal.transaction.TransactionOrder;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import java.time.Instant;

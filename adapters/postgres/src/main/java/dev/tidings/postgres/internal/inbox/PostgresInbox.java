@@ -1,6 +1,6 @@
 package dev.tidings.postgres.internal.inbox;
 
-import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;

@@ -1,6 +1,6 @@
 package dev.tidings.postgres.internal.jdbc;
 
-import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.spi.DatabaseOutage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -2,8 +2,8 @@ package dev.tidings.postgres.internal.jdbc;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.publish.LastWrites;
 import dev.tidings.internal.transaction.ForwardingConnection;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.spi.DatabaseOutage.Query;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

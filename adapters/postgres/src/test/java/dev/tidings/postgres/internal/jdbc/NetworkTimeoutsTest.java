@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.OneSession;
 import dev.tidings.postgres.fixtures.SharedSchema;

@@ -11,7 +11,7 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.UnavailableException;
 import dev.tidings.UnconfirmedException;
-import dev.tidings.internal.publish.LastWrites;
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.Mover;

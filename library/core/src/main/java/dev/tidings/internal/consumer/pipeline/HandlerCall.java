@@ -3,9 +3,9 @@ package dev.tidings.internal.consumer.pipeline;
 import dev.tidings.Message;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
-import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.Deadline;
+import dev.tidings.internal.transaction.UnitOfWork;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
-import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.ConnectionLimiter;
 import dev.tidings.internal.transaction.Deadline;
 import dev.tidings.internal.transaction.TransactionSettings;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -13,10 +13,10 @@ import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileE
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
-import dev.tidings.internal.publish.LastWrites;
-import dev.tidings.internal.publish.OwnedTransaction;
-import dev.tidings.internal.publish.UnitOfWork;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.transaction.LastWrites;
+import dev.tidings.internal.transaction.OwnedTransaction;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;

@@ -1,7 +1,7 @@
 package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.Message;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.UnitOfWork;
 
 /** A handler whose messages run in a stored context, not in their own. */
 public interface KeptContext {

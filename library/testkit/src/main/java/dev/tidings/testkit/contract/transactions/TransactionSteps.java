@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.EventType;
 import dev.tidings.Message;
-import dev.tidings.internal.publish.Messaging;
 import dev.tidings.internal.publish.PublishStrategy;
-import dev.tidings.internal.publish.UnitOfWork;
+import dev.tidings.internal.transaction.Messaging;
+import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;

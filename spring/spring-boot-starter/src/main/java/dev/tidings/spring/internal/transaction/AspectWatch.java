@@ -2,7 +2,7 @@ package dev.tidings.spring.internal.transaction;
 
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
-import dev.tidings.internal.publish.OwnedTransaction;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;

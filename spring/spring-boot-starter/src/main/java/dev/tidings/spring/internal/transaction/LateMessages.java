@@ -2,9 +2,9 @@ package dev.tidings.spring.internal.transaction;
 
 import dev.tidings.Publisher;
 import dev.tidings.Transaction;
-import dev.tidings.internal.publish.OwnedTransaction;
-import dev.tidings.internal.publish.TransactionCommands;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.transaction.OwnedTransaction;
+import dev.tidings.internal.transaction.TransactionCommands;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.PendingBatch;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package dev.tidings.spring.internal.transaction;
 
-import dev.tidings.internal.publish.OwnedTransaction;
-import dev.tidings.internal.publish.TrackedConnection;
 import dev.tidings.internal.transaction.ConnectionLease;
+import dev.tidings.internal.transaction.OwnedTransaction;
+import dev.tidings.internal.transaction.TrackedConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;

@@ -3,10 +3,10 @@ package dev.tidings.spring.internal.transaction;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.internal.publish.OwnedTransaction;
-import dev.tidings.internal.publish.RestorePoint;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.PostgresDriver;
+import dev.tidings.internal.transaction.RestorePoint;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spring.internal.properties.ClassPath;
 import java.sql.Connection;

@@ -2,8 +2,8 @@ package dev.tidings.spring.internal.transaction;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.publish.OwnedTransaction;
-import dev.tidings.internal.publish.TrackedConnection;
+import dev.tidings.internal.transaction.OwnedTransaction;
+import dev.tidings.internal.transaction.TrackedConnection;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,11 +1,12 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import dev.tidings.Correlation;
 import dev.tidings.Transaction;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
-import dev.tidings.internal.transaction.ConnectionLease;
+import dev.tidings.internal.publish.MessageFactory;
+import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.Transactions;

@@ -1,4 +1,4 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import dev.tidings.internal.personal.UsedKeys;
 import java.util.function.Supplier;

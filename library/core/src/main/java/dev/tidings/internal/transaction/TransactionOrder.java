@@ -1,8 +1,9 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.publish.KeyedPublish;
+import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.text.OrderKey;
-import dev.tidings.internal.transaction.PostgresDriver;
 import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
 import java.sql.SQLException;

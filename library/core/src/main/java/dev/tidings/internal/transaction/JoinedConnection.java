@@ -1,4 +1,4 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import dev.tidings.StoreException;
 import dev.tidings.spi.DatabaseOutage;

@@ -1,4 +1,4 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import static java.util.Objects.requireNonNull;
 
@@ -9,9 +9,9 @@ import dev.tidings.ScheduledMessage;
 import dev.tidings.Transaction;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.MessageFactory;
 import dev.tidings.internal.publish.MessageFactory.Routed;
-import dev.tidings.internal.transaction.ConnectionLease;
-import dev.tidings.internal.transaction.PostgresDriver;
+import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.WorkThread;
 import dev.tidings.spi.store.PendingMessage;

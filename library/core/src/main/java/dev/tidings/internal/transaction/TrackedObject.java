@@ -1,4 +1,4 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;

@@ -1,4 +1,4 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import java.util.List;
 import java.util.Locale;

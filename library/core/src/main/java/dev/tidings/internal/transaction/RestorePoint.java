@@ -1,6 +1,5 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
-import dev.tidings.internal.transaction.PostgresDriver;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import org.jspecify.annotations.Nullable;

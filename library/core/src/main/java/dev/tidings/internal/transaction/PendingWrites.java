@@ -1,4 +1,4 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import dev.tidings.spi.store.PendingMessage;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
-import dev.tidings.internal.transaction.ForwardingConnection;
 import dev.tidings.spi.DatabaseOutage.Query;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;

@@ -1,7 +1,12 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.transaction;
 
 import dev.tidings.Publisher;
 import dev.tidings.internal.context.Interception;
+import dev.tidings.internal.publish.ConfirmedPublisher;
+import dev.tidings.internal.publish.MessageFactory;
+import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.internal.publish.PublishedTypes;
+import dev.tidings.internal.publish.Requests;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
