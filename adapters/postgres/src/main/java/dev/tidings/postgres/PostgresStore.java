@@ -219,7 +219,9 @@ public final class PostgresStore implements Store {
 
     @Override
     public Transactions transactions() {
-        return new JdbcTransactions(dataSource, () -> new HeldWrites(database.connect(), database.timeouts(), PostgresInbox::failureOfHeld));
+        return new JdbcTransactions(
+                dataSource,
+                () -> new HeldWrites(database.connect(), database.timeouts(), PostgresInbox::failureOfHeld));
     }
 
     @Override

@@ -69,7 +69,8 @@ final class ScriptCheckout {
         var manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
         manifest.getMainAttributes().putValue("Class-Path", classPath);
-        new JarOutputStream(Files.newOutputStream(root.resolve("operator/cli/target/tidings-cli-1.jar")), manifest).close();
+        new JarOutputStream(Files.newOutputStream(root.resolve("operator/cli/target/tidings-cli-1.jar")), manifest)
+                .close();
     }
 
     /** Writes an executable file below {@link #machine}. */

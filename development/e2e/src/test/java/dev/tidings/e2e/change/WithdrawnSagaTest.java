@@ -16,7 +16,6 @@ import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.saga.Outcome;
 import dev.tidings.saga.Saga;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Nested;

@@ -61,7 +61,8 @@ public final class BuiltArtifacts {
     }
 
     public static String version() throws IOException {
-        return firstGroups(VERSION, Checkout.ROOT.resolve("library/bom/pom.xml")).getFirst();
+        return firstGroups(VERSION, Checkout.ROOT.resolve("library/bom/pom.xml"))
+                .getFirst();
     }
 
     private static void install(String module, String version, Path repository) throws IOException {

@@ -27,7 +27,6 @@ import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

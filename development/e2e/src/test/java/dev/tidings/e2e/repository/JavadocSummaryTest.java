@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 class JavadocSummaryTest {
 
     /** Directories without a Java API. */
-    private static final Set<String> PROGRAMS =
-            Set.of("compatibility", "development", "operator", "shop");
+    private static final Set<String> PROGRAMS = Set.of("compatibility", "development", "operator", "shop");
 
     @Test
     void every_public_type_has_a_summary() throws IOException {

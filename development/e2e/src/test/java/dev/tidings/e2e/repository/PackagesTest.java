@@ -41,8 +41,8 @@ class PackagesTest {
             .that()
             .resideInAPackage("..postgres.internal.jdbc")
             .should()
-            .dependOnClassesThat(resideInAPackage("..postgres.internal..")
-                    .and(resideOutsideOfPackage("..postgres.internal.jdbc")));
+            .dependOnClassesThat(
+                    resideInAPackage("..postgres.internal..").and(resideOutsideOfPackage("..postgres.internal.jdbc")));
 
     /** A logger may have the name of such a class. */
     @ArchTest
@@ -95,7 +95,8 @@ class PackagesTest {
                         .forEach(file -> files.merge(requireNonNull(file.getParent()), 1, Integer::sum));
             }
         }
-        assertThat(files.remove(Checkout.module("core").resolve("src/main/java/dev/tidings"))).isPositive();
+        assertThat(files.remove(Checkout.module("core").resolve("src/main/java/dev/tidings")))
+                .isPositive();
 
         files.values().removeIf(count -> count <= MOST_FILES);
 

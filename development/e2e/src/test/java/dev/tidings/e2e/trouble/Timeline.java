@@ -19,8 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Scrapes, one for each minute, on which Prometheus' own tool evaluates the shipped rules. */
 final class Timeline {
 
-    static final Path RULES =
-            Checkout.file("ops", "prometheus", "rules.yml");
+    static final Path RULES = Checkout.file("ops", "prometheus", "rules.yml");
 
     private static final Pattern SAMPLE = Pattern.compile("(tidings_\\w+)(?:\\{(.*)})? (\\S+)");
 

@@ -28,8 +28,8 @@ import org.awaitility.core.ThrowingRunnable;
 /** A virtual host, a database and the processes of one test. Their logs stay in {@code target/rehearsal}. */
 final class Stage implements AutoCloseable {
 
-    private static final String LOG_SETTINGS =
-            "-Dlogback.configurationFile=" + Checkout.ROOT.resolve("development/torture/src/main/resources/logback.xml");
+    private static final String LOG_SETTINGS = "-Dlogback.configurationFile="
+            + Checkout.ROOT.resolve("development/torture/src/main/resources/logback.xml");
 
     /** PostgreSQL fails a statement once if its result gains a column. Tidings repeats the work. */
     private static final Pattern NEW_COLUMN =

@@ -120,7 +120,8 @@ public final class MessageFactory {
      * @param transaction supplies the connection for the keys of personal data; null if there is none
      * @throws IllegalArgumentException if no subscriber could read one of them
      */
-    public List<PendingMessage> pending(List<? extends Routed<?>> messages, @Nullable Supplier<Connection> transaction) {
+    public List<PendingMessage> pending(
+            List<? extends Routed<?>> messages, @Nullable Supplier<Connection> transaction) {
         var writing = transaction == null ? format : format.in(transaction);
         return messages.stream().map(message -> pending(message, writing)).toList();
     }

@@ -265,7 +265,8 @@ public final class Topics {
         return after(time, partitions, IsolationLevel.READ_COMMITTED);
     }
 
-    public Map<TopicPartition, Long> after(Instant time, Collection<TopicPartition> partitions, IsolationLevel isolation) {
+    public Map<TopicPartition, Long> after(
+            Instant time, Collection<TopicPartition> partitions, IsolationLevel isolation) {
         var firsts = new HashMap<>(offsets(partitions, OffsetSpec.latest(), isolation));
         offsets(partitions, OffsetSpec.forTimestamp(time.toEpochMilli() + 1), isolation)
                 .forEach((partition, offset) -> {

@@ -255,7 +255,8 @@ public final class Registry {
      * Returns null unless the commit counts. A service may not delete commits, so they outlive their binding. After a new
      * start, they are stale until a member has committed again, which the copy shows.
      */
-    public @Nullable Checkpoint checkpoint(String queue, Topic topic, int partition, @Nullable OffsetAndMetadata committed) {
+    public @Nullable Checkpoint checkpoint(
+            String queue, Topic topic, int partition, @Nullable OffsetAndMetadata committed) {
         if (committed != null
                 && Checkpoint.isOwn(committed)
                 && wasUnbound(queue, topic)

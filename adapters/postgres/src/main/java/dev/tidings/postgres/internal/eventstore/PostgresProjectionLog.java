@@ -310,9 +310,8 @@ public final class PostgresProjectionLog implements ProjectionLog {
 
     @Override
     public long lowestPosition(String projection) {
-        return database.ask(
-                connection -> Long.parseLong(SqlTexts.strings(connection, schema.in(LOWEST), projection)
-                        .getFirst()));
+        return database.ask(connection -> Long.parseLong(
+                SqlTexts.strings(connection, schema.in(LOWEST), projection).getFirst()));
     }
 
     @Override

@@ -102,8 +102,8 @@ final class ReadModelTables {
                 var table = each.getValue();
                 var columns = SqlTexts.strings(connection, COLUMNS_OF_VIEW, table, view, table, view)
                         .getFirst();
-                var options = SqlTexts.strings(connection, OPTIONS_OF_VIEW, view)
-                        .getFirst();
+                var options =
+                        SqlTexts.strings(connection, OPTIONS_OF_VIEW, view).getFirst();
                 statement.execute(
                         "create or replace view " + view + options + " as select " + columns + " from " + table);
             }

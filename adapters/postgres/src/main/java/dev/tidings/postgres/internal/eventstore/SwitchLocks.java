@@ -21,8 +21,7 @@ final class SwitchLocks {
 
     /** Sets the limits for the rest of the transaction. */
     static void limitWaits(Connection connection, Duration forEachLock) throws SQLException {
-        SqlTexts.strings(
-                connection, LIMIT_WAITS, Math.clamp(forEachLock.toMillis(), 1, Integer.MAX_VALUE) + "ms");
+        SqlTexts.strings(connection, LIMIT_WAITS, Math.clamp(forEachLock.toMillis(), 1, Integer.MAX_VALUE) + "ms");
     }
 
     /** Returns whether a statement failed because another transaction holds a lock. */

@@ -131,8 +131,7 @@ public final class InboxUpkeep {
 
     private boolean hasManyRows(Connection connection, LocalDate day) throws SQLException {
         try (var statement = connection.prepareStatement(schema.in(HAS_MANY_ROWS))) {
-            SqlTimes.setTime(
-                    statement, 1, day.atStartOfDay(ZoneOffset.UTC).toInstant());
+            SqlTimes.setTime(statement, 1, day.atStartOfDay(ZoneOffset.UTC).toInstant());
             try (var row = statement.executeQuery()) {
                 return row.next();
             }

@@ -81,7 +81,8 @@ public final class BoundedCalls {
                         method.getName().equals("equals") ? self == arguments[0] : calls.answer(method, arguments)));
     }
 
-    public static @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments) throws SQLException {
+    public static @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments)
+            throws SQLException {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {

@@ -45,7 +45,8 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
             "select 'PostgreSQL ' || split_part(current_setting('server_version'), ' ', 1) || ', database ' || current_database()";
 
     public static String script(Schema schema) {
-        try (var file = requireNonNull(BrokerTables.class.getResourceAsStream("/dev/tidings/postgres/broker/V1__queues.sql"))) {
+        try (var file =
+                requireNonNull(BrokerTables.class.getResourceAsStream("/dev/tidings/postgres/broker/V1__queues.sql"))) {
             return schema.in(CREATE_SCHEMA + new String(file.readAllBytes(), UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -59,8 +60,7 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
      */
     String require(Connection connection) throws SQLException {
         if (!database.callOn(connection, this::exist)) create();
-        var role =
-                database.callOn(connection, open -> SqlTexts.strings(open, ROLE_WITHOUT_RIGHTS, schema.name()));
+        var role = database.callOn(connection, open -> SqlTexts.strings(open, ROLE_WITHOUT_RIGHTS, schema.name()));
         if (!role.isEmpty())
             throw new ConfigurationException(
                     schema.in("The database user may not use the queues in schema {schema}. Run as their owner:"
@@ -73,8 +73,7 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
 
     void refuseMoved(Connection connection) throws SQLException {
         if (database.callOn(
-                        connection,
-                        open -> SqlTexts.strings(open, schema.in("select at::text from {schema}.moved")))
+                        connection, open -> SqlTexts.strings(open, schema.in("select at::text from {schema}.moved")))
                 .isEmpty()) return;
         throw new ConfigurationException(
                 schema.in(

@@ -53,7 +53,8 @@ public record SchemaUpgrade(Database database, Schema schema, int attempts, Dura
             try {
                 int before = DatabaseOutage.ask(() -> database.transact(this::migratePatiently));
                 if (before < MigrationScripts.LATEST)
-                    log.info("tables migrated: schema={} from={} to={}", schema.name(), before, MigrationScripts.LATEST);
+                    log.info(
+                            "tables migrated: schema={} from={} to={}", schema.name(), before, MigrationScripts.LATEST);
                 return;
             } catch (StoreException e) {
                 if (!(e.getCause() instanceof SQLException refusal)) throw e;

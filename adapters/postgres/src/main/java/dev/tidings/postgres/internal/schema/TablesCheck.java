@@ -97,9 +97,7 @@ public final class TablesCheck {
 
     public List<String> missing(Connection connection) throws SQLException {
         var there = SqlTexts.strings(connection, TABLES_THERE, schema.name());
-        return StoreTables.ALL.stream()
-                .filter(table -> !there.contains(table))
-                .toList();
+        return StoreTables.ALL.stream().filter(table -> !there.contains(table)).toList();
     }
 
     /** Returns the number of the last migration that has run; 0 if it is unknown. */

@@ -115,11 +115,10 @@ public final class PostgresServiceRecords implements ServiceRecords, ChangeRecor
 
     /** Returns none to a role whose grants are older than the table, so that its commands keep working. */
     public List<String> lastingQueues() {
-        return database.ask(
-                connection -> SqlTexts.strings(connection, MAY_READ, schema.in("{schema}.service_queue"))
-                                .isEmpty()
-                        ? List.<String>of()
-                        : SqlTexts.strings(connection, schema.in(LASTING)));
+        return database.ask(connection -> SqlTexts.strings(connection, MAY_READ, schema.in("{schema}.service_queue"))
+                        .isEmpty()
+                ? List.<String>of()
+                : SqlTexts.strings(connection, schema.in(LASTING)));
     }
 
     /** Deletes a queue and its bindings. Returns false if no service has recorded it. */

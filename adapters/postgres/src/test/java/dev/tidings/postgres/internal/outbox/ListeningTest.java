@@ -145,8 +145,7 @@ class ListeningTest {
         var channelsAtReturn = new CopyOnWriteArrayList<List<String>>();
         pooled.answer(
                 "close",
-                () -> channelsAtReturn.add(
-                        SqlTexts.strings(pooled.connection(), "select pg_listening_channels()")));
+                () -> channelsAtReturn.add(SqlTexts.strings(pooled.connection(), "select pg_listening_channels()")));
         listen(signal(null));
 
         advanceUntil(Duration.ofSeconds(1), () -> heard.get() > 1);

@@ -41,7 +41,8 @@ class SchemaReferenceTest {
         stale.removeIf(name -> current.getOrDefault(name, "").equals(committed.get(name)));
 
         assertThat(stale)
-                .as("stale files. Write them: rm -r adapters/postgres/schema && cp -R adapters/postgres/target/schema adapters/postgres")
+                .as(
+                        "stale files. Write them: rm -r adapters/postgres/schema && cp -R adapters/postgres/target/schema adapters/postgres")
                 .isEmpty();
     }
 

@@ -64,7 +64,8 @@ class StoreCheckTest {
 
             assertThatThrownBy(() -> start(world.store()))
                     .isInstanceOf(MissingTablesException.class)
-                    .hasMessageContainingAll("migration " + last, "needs " + MigrationScripts.LATEST, "--after " + last);
+                    .hasMessageContainingAll(
+                            "migration " + last, "needs " + MigrationScripts.LATEST, "--after " + last);
 
             world.execute(Migrations.script(world.schema(), last));
             assertThatCode(() -> start(world.store())).doesNotThrowAnyException();

@@ -9,10 +9,7 @@ import java.util.List;
 
 /** The message types, subscriptions and sagas of the application. */
 public record Declarations(
-        EventClasses events,
-        List<Class<?>> types,
-        Collection<Subscription> subscriptions,
-        Collection<Saga<?>> sagas) {
+        EventClasses events, List<Class<?>> types, Collection<Subscription> subscriptions, Collection<Saga<?>> sagas) {
 
     public ApplicationMessages messages(String application) {
         return new ApplicationMessages(application, events.types(), types, handled());

@@ -8,7 +8,6 @@ import dev.tidings.spring.Database;
 import dev.tidings.spring.Harbour;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;

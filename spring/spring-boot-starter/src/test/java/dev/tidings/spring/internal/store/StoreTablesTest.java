@@ -18,7 +18,6 @@ import dev.tidings.spring.Subscribe;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.util.List;
