@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Tidings</name>
-  <description>Event-driven messaging for Java services on RabbitMQ and PostgreSQL that loses nothing</description>
+  <description>Transactional events between Java services on PostgreSQL, with Kafka, RabbitMQ or no broker</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

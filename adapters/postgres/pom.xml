@@ -10,7 +10,7 @@
 
   <artifactId>tidings-postgres</artifactId>
   <name>Tidings: PostgreSQL</name>
-  <description>The store port on PostgreSQL: outbox, inbox and their SQL</description>
+  <description>The store and broker ports on PostgreSQL: outbox, inbox, sagas, events and queues</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>tidings-cli</artifactId>
   <name>Tidings: command line</name>
-  <description>The operator's tool: looks at broker and database, prints the schema</description>
+  <description>The operator's tool: checks broker and database, repairs failed work, serves the console</description>
 
   <properties>
     <tests.priority>1</tests.priority>

@@ -10,7 +10,7 @@
 
   <artifactId>tidings-spring-boot-test</artifactId>
   <name>Tidings: spring-boot-test</name>
-  <description>Tests of a Spring Boot service without RabbitMQ: @AutoConfigureTidings and TestMessages</description>
+  <description>Tests of a Spring Boot service without a broker: @AutoConfigureTidings and TestMessages</description>
 
   <dependencyManagement>
     <dependencies>

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * A publisher of events and commands. It publishes at least once. Messages with the same subject stay in order if one
- * thread publishes them one after another.
+ * thread publishes them one after another. On Kafka, this holds within each topic.
  *
  * <p>Thread-safe, except for a {@link Transaction}. Every method may throw:
  *
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  *   <li>{@link UnroutableException} if no queue is bound for a command, or for an event that
  *       {@linkplain EventType#subscribers requires a subscriber}. In a transaction with an outbox, the message waits
  *       there instead.
- *   <li>{@link ConfigurationException} if the record's type is not registered.
+ *   <li>{@link ConfigurationException} if the message's type is not registered.
  *   <li>{@link IllegalArgumentException} if no subscriber could read the message, because its attributes break the
  *       {@link AttributeRules} or its body exceeds the {@link Limits}. Nothing is published.
  * </ul>

@@ -21,7 +21,7 @@ public interface Subscription {
      * Returns a subscription without handlers.
      *
      * @param queue up to 240 visible ASCII characters that do not begin with {@code amq.}. Tidings declares the queue,
-     *     and {@code <queue>.dlq} beside it
+     *     and {@code <queue>.dlq} beside it. Kafka allows only letters, digits, dots, dashes and underscores
      * @throws ConfigurationException if the name is invalid
      */
     static Subscription of(String queue) {
@@ -74,8 +74,8 @@ public interface Subscription {
 
     /**
      * Binds the queue with these keys or patterns for a type, instead of the type's own routing key. For a type whose
-     * messages have {@linkplain PublishOptions#routingKey(String) different keys}. Tidings never removes an earlier
-     * binding from the broker.
+     * messages have {@linkplain PublishOptions#routingKey(String) different keys}. An earlier binding stays until
+     * you remove it with {@code ./tidings queues unbind}.
      *
      * @param type has a handler here. The keys also select among the subclasses that this handler gets
      * @param keys each must be able to match the type's pattern, as {@code order.eu} matches {@code order.*}
@@ -202,8 +202,8 @@ public interface Subscription {
      * Reads bare messages too: those of other programs, whose body is the data alone. Each message that is no
      * CloudEvent then counts as bare. Needs {@link #idFrom} or {@link #atLeastOnce}.
      *
-     * <p>The time of a bare message is its AMQP timestamp. Without one, a duplicate that comes after the inbox's
-     * retention takes effect again. A saga reads a bare message only if its header {@code __TypeId__} names the
+     * <p>The time of a bare message is its AMQP or Kafka timestamp. Without one, a duplicate that comes after the
+     * inbox's retention takes effect again. A saga reads a bare message only if its header {@code __TypeId__} names the
      * {@link EventClass} that starts the saga.
      *
      * @param place holds the name of a type, or the value that the type declares for this place: its routing key, or a
@@ -249,7 +249,7 @@ public interface Subscription {
      * will have with Tidings: a bare message and a CloudEvent with the same id are then one message. Ids must be unique
      * among all types with this source.
      *
-     * @param types records or sealed interfaces; none means all types without a source of their own
+     * @param types records, event classes or sealed interfaces; none means all types without a source of their own
      */
     default Subscription assumeSource(URI source, Class<?>... types) {
         return QueueSubscription.from(this).assumeSource(source, types);
@@ -359,9 +359,10 @@ public interface Subscription {
      * <p>Messages without a subject keep their order only within the transaction that published them, and only while
      * nothing fails or stops.
      *
-     * <p>An unreadable message blocks nothing, except that the Kafka record of another program blocks its key.
-     * One of an unknown type keeps its place. With {@link Ordering#SKIP}, a message also counts as failed when it has
-     * lost its instance three times.
+     * <p>A message with unfit data or an unknown type counts as failed: with {@link Ordering#BLOCK}, it blocks its
+     * subject. A message with an unreadable envelope blocks nothing, except that the Kafka record of another program
+     * blocks its key. With {@link Ordering#SKIP}, a message also counts as failed when it has lost its instance three
+     * times.
      *
      * @param ordering default {@link Ordering#NONE}
      */
@@ -390,7 +391,7 @@ public interface Subscription {
     /** Returns the name of the queue. */
     String queue();
 
-    /** Returns the types that have a handler here: records and sealed interfaces of records. */
+    /** Returns the types that have a handler here: records, event classes, and their parent types. */
     Set<Class<?>> handled();
 
     /** Returns how many messages this instance handles at the same time. */

@@ -35,7 +35,8 @@ import tools.jackson.databind.json.JsonMapper;
  * comes from the extensions, else from the AMQP headers. Up to 32 other attributes are kept as extensions if
  * CloudEvents allows their names and their values have at most 1 KiB. The rest is ignored.
  *
- * <p><b>Data</b> must fit the record. Nothing is converted, for example a number to a text. Each component must be
+ * <p><b>Data</b> of an {@link dev.tidings.EventClass} is left to its {@link EventMapper}. Other data must fit the
+ * record. Nothing is converted, for example a number to a text. Each component must be
  * present and not null, in nested records too, unless its type is {@code Optional} or {@code @Nullable}.
  * Unknown members are ignored. If a constructor throws, the message is refused. A refusal names the place,
  * {@code $.data.email}, and never the value. A component with {@link dev.tidings.Personal} is a text that begins with

@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
  * data from before a switch stays readable.
  *
  * <p>Attributes, keys of maps, enum constants, and names from {@code @JsonProperty} or {@code @JsonNaming} stay as they
- * are.
+ * are. So do the names of an event class with an {@link EventMapper}.
  *
  * <p>An upcaster sees the data as it was written, and may add a member in either spelling. Below {@code JsonUnwrapped}
  * with a prefix or a suffix, only one spelling is read, and an optional value in the other is lost: fix those names

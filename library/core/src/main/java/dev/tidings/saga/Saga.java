@@ -38,7 +38,8 @@ public interface Saga<S extends Record> extends Steps<S, Saga<S>> {
     /**
      * Sets the event that begins an instance. Required.
      *
-     * @param event a record with {@link dev.tidings.EventType}, or a sealed interface of such records
+     * @param event a record with {@link dev.tidings.EventType}, a sealed interface of such records, or the class of an
+     *     {@link dev.tidings.EventClass}
      * @param key the business key, 1 to 255 characters. A second event with the same key begins nothing
      * @param state the first state of the instance
      */

@@ -1,5 +1,5 @@
 /**
- * Tests of a Spring Boot service without RabbitMQ: add {@link dev.tidings.spring.test.AutoConfigureTidings} to a test,
+ * Tests of a Spring Boot service without a broker: add {@link dev.tidings.spring.test.AutoConfigureTidings} to a test,
  * and inject {@link dev.tidings.spring.test.TestMessages}.
  */
 @NullMarked

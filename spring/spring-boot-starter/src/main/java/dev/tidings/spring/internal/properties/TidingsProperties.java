@@ -34,7 +34,7 @@ import org.springframework.util.unit.DataSize;
  *     only or primary one.
  * @param transactionManager Name of the PlatformTransactionManager bean for handlers. Default: the one
  *     with @TidingsTransactionManager, else the one for the DataSource.
- * @param memberNames Spelling of the names that Tidings writes in JSON data: 'snake-case' or 'camel-case'. Both values
+ * @param memberNames Spelling of the names in the JSON of annotated records: 'snake-case' or 'camel-case'. Both values
  *     read both spellings. Default: only the names of the components, for writing and reading.
  * @param subscriptions Settings of a subscribed queue, such as '"email.user.created.queue".concurrency',
  *     '.at-least-once' or '.batched'.
@@ -81,15 +81,15 @@ public record TidingsProperties(
      * @param type Where the queues are: 'rabbitmq', 'postgres' or 'kafka'.
      * @param postgres Settings for the type 'postgres'.
      * @param kafka Settings for the type 'kafka', beside 'spring.kafka.*'.
-     * @param uri Address and credentials: 'amqp://user:password@host:5672/vhost', or 'amqps://' for TLS. Separate
+     * @param uri Address of RabbitMQ: 'amqp://user:password@host:5672/vhost', or 'amqps://' for TLS. Separate
      *     the nodes of a cluster with commas. Default: a RabbitConnectionDetails bean, else 'spring.rabbitmq.*'.
      * @param sslBundle Name of the SSL bundle for 'tidings.broker.uri'. Default: the JVM's certificates.
      * @param topology Whether Tidings declares exchanges, queues and bindings ('declare'), only checks them ('verify')
-     *     or does neither ('off'). On Kafka, 'off' is the same as 'verify'.
-     * @param existingQueues Queues that Tidings uses as they are, and never creates.
-     * @param existingExchanges Exchanges that Tidings uses as they are, and never creates.
-     * @param confirmTimeout Time that a publish waits for the broker's confirm.
-     * @param maxInFlight Maximum number of publishes that wait for a confirm. Further ones block.
+     *     or does neither ('off'). On Kafka, 'off' is the same as 'verify'. Queues in PostgreSQL ignore it.
+     * @param existingQueues RabbitMQ queues that Tidings uses as they are, and never creates.
+     * @param existingExchanges RabbitMQ exchanges that Tidings uses as they are, and never creates.
+     * @param confirmTimeout Time that a publish waits for RabbitMQ's confirm.
+     * @param maxInFlight Maximum number of publishes that wait for RabbitMQ's confirm. Further ones block.
      * @param priority AMQP priority of all messages. Set 0 beside Spring AMQP, so that no message overtakes its
      *     messages. Default: none.
      */
