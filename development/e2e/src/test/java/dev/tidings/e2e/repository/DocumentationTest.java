@@ -30,14 +30,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The documentation matches the code: Java blocks are {@link Snippets}, each contract's table
- * names its cases, each hazard names a test, and log lines are quoted as they are.
+ * The documentation matches the code: Java blocks are {@link Snippets}, each contract's page
+ * names its cases or parts, each hazard names a test, and log lines are quoted as they are.
  */
 class DocumentationTest {
 
     private static final Path UPDATED = Path.of("target", "documentation").toAbsolutePath();
     private static final Pattern BLOCK = Pattern.compile("(?:<!-- snippet: (\\S+) -->\\n)?```java\\n");
     private static final Pattern CASE = Pattern.compile("\\| `(\\w+)` \\|$", Pattern.MULTILINE);
+    private static final Pattern STORE_PART = Pattern.compile("`(?!StoreContract)(\\w+Contract)`");
     private static final Pattern LOG_CALL = Pattern.compile("log\\s*\\.(debug|info|warn|error)\\(\\s*\"([^\"]*)\"");
     private static final Pattern LOG_TABLE_ROW =
             Pattern.compile("^\\|[^|]*\\| (DEBUG|INFO|WARN|ERROR) \\|(.*)\\|$", Pattern.MULTILINE);
@@ -129,8 +130,17 @@ class DocumentationTest {
                                 OrderedQueueContract.class,
                                 KeyedQueueContract.class,
                                 TemporaryQueueContract.class)),
-                Arguments.of("store-contract.md", List.of(StoreContract.class)),
                 Arguments.of("transactions-contract.md", List.of(TransactionsContract.class)));
+    }
+
+    @Test
+    void the_page_of_the_store_contract_names_each_of_its_parts_once() throws IOException {
+        var page = Files.readString(ROOT.resolve("docs/adapters/store-contract.md"));
+        var parts = Stream.of(StoreContract.class.getInterfaces()).map(Class::getSimpleName);
+
+        assertThat(matches(STORE_PART, page))
+                .map(found -> found.group(1))
+                .containsExactlyInAnyOrderElementsOf(parts.toList());
     }
 
     @Test

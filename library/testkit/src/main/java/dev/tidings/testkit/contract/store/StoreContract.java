@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The rules for a store, one test case per rule. To test your own store, implement this interface in a JUnit test class
- * and return a {@link StoreFixture}. {@code docs/adapters/store-contract.md} lists the rules.
+ * and return a {@link StoreFixture}. {@code docs/adapters/store-contract.md} has the main rules.
  */
 @Timeout(Patience.LONGEST_CASE)
 public interface StoreContract
