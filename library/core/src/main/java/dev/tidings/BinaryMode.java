@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a message type that goes out in CloudEvents' binary mode: the body is the record alone, and the attributes are
- * headers such as {@code cloudEvents_id}, or {@code ce_id} on Kafka. Programs that expect bare JSON can read it, and so can Tidings.
+ * headers such as {@code cloudEvents_id}, or {@code ce_id} on Kafka. Programs that expect bare JSON can read it,
+ * and so can Tidings.
  *
  * <p>All headers of one message together may have 32 KiB.
  */

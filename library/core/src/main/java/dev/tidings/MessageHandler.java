@@ -1,7 +1,8 @@
 package dev.tidings;
 
 /**
- * A handler for one type of message. It runs on a virtual thread and may block. Tidings calls it for several messages
+ * A handler for one type of message. It may block. It runs on a virtual thread, or on a platform thread if the
+ * subscription has a {@linkplain Subscription#timeout timeout}. Tidings calls it for several messages
  * at the same time, up to the {@linkplain Subscription#concurrency(int) concurrency} of the subscription.
  */
 @FunctionalInterface

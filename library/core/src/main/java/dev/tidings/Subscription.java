@@ -204,7 +204,7 @@ public interface Subscription {
      *
      * <p>The time of a bare message is its AMQP or Kafka timestamp. Without one, a duplicate that comes after the
      * inbox's retention takes effect again. A saga reads a bare message only if its header {@code __TypeId__} names the
-     * {@link EventClass} that starts the saga.
+     * {@link EventClass} that starts the saga, or one that it waits for.
      *
      * @param place holds the name of a type, or the value that the type declares for this place: its routing key, or a
      *     header of {@link BinaryMode} with the name of the header or field. Any other value is an unknown type

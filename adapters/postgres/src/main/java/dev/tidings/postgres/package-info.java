@@ -1,4 +1,4 @@
-/** The store on PostgreSQL 15 or newer, and the migrations that create its tables. */
+/** The store and the queues on PostgreSQL 15 or newer, and the migrations that create their tables. */
 @NullMarked
 package dev.tidings.postgres;
 

@@ -67,6 +67,7 @@ public interface Broker extends AutoCloseable {
 
     /**
      * Publishes at least once. Messages that one thread publishes one after another to one queue stay in that order.
+     * On a broker with {@link Capability#KEYS}, only those with the same exchange and key do.
      *
      * <p>Blocks while too many publishes are in flight, up to the confirm timeout. Without a connection, the verdict is
      * {@link PublishOutcome.NotSent} at once. A refused message does not change the verdict on others.

@@ -18,14 +18,15 @@ import java.lang.annotation.Target;
  * <p>A method that takes a {@code List} of records or messages gets several at a time: see
  * {@link dev.tidings.Subscription#onBatch}. Only a list of one passes its correlation on.
  *
- * <p>The method runs in a transaction, on a virtual thread. Messages that it publishes with the injected
+ * <p>The method runs in a transaction, and may block. Messages that it publishes with the injected
  * {@link dev.tidings.Publisher} leave with the transaction. They inherit the correlation id and have the handled
  * message as their cause.
  *
  * <p>With an inbox, a message takes effect once in that transaction's database, though the method may run more than
  * once. Without an inbox, a message may take effect more than once.
  *
- * <p>An exception rolls everything back. {@code tidings.subscriptions."<queue>".retry} or a
+ * <p>An exception rolls everything back, unless {@code noRollbackFor} lists it or an aspect swallows it.
+ * {@code tidings.subscriptions."<queue>".retry} or a
  * {@link SubscriptionCustomizer} sets the retries. After the last attempt the message is a dead letter. Without a
  * store, only immediate retries are possible, and dead letters go to {@code <queue>.dlq}. An outage of Tidings' own
  * database uses no attempt. {@code tidings.subscriptions."<queue>".timeout} limits the time of the method.
