@@ -4,6 +4,7 @@ import dev.tidings.operations.saga.SagaReport;
 import dev.tidings.operations.saga.SagaSummary;
 import dev.tidings.operations.saga.StepWait;
 import dev.tidings.operations.text.JsonLayout;
+import dev.tidings.saga.Sagas.SagaTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +46,7 @@ public record SagaPage(String service, SagaReport report) {
     }
 
     /** Returns the changes of steps in one entry of the log, in the words of the diagram. */
-    public List<String> changes(SagaReport.Entry entry) {
+    public List<String> changes(SagaTransition entry) {
         if (entry.steps().isEmpty()) return List.of();
         return Stream.of(entry.steps().split(", ", -1)).map(this::change).toList();
     }

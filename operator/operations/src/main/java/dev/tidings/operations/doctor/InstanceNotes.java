@@ -1,6 +1,7 @@
 package dev.tidings.operations.doctor;
 
 import dev.tidings.Trouble;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +33,7 @@ record InstanceNotes(Tables tables) implements Check {
                 row.getString("code"),
                 row.getString("name"),
                 row.getLong("count"),
-                Tables.age(row, row.findColumn("age")),
+                SqlTimes.age(row, row.findColumn("age")),
                 row.getString("reason"));
         var told = InstanceFindings.of(trouble, "service " + tables.schema());
         long others = row.getLong("instances") - 1;

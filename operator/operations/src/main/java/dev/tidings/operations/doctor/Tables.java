@@ -3,6 +3,7 @@ package dev.tidings.operations.doctor;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.Service;
 import dev.tidings.postgres.StoreInspection;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.spi.store.OutboxView.HeldBack;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -98,7 +99,7 @@ final class Tables {
     Outbox outbox() throws SQLException {
         var read = outbox;
         if (read == null)
-            outbox = read = service.query(PENDING, row -> new Outbox(row.getLong(1), age(row, 2)), bound())
+            outbox = read = service.query(PENDING, row -> new Outbox(row.getLong(1), SqlTimes.age(row, 2)), bound())
                     .getFirst();
         return read;
     }
@@ -108,11 +109,6 @@ final class Tables {
                 HELD,
                 row -> new HeldBack(row.getString(1), row.getString(2), row.getLong(3), row.getBoolean(4)),
                 bound());
-    }
-
-    static @Nullable Duration age(ResultSet row, int column) throws SQLException {
-        long millis = row.getLong(column);
-        return row.wasNull() ? null : Duration.ofMillis(Math.max(0, millis));
     }
 
     static long sum(List<Found> found) {

@@ -7,6 +7,7 @@ import dev.tidings.operations.failed.CauseScan;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.Sentences;
 import dev.tidings.operations.text.Tool;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ final class UnhandledMessages implements Check {
     }
 
     private Finding waiting(ResultSet row) throws SQLException {
-        var oldest = Tables.age(row, 2);
+        var oldest = SqlTimes.age(row, 2);
         return Finding.note(
                 WAITING,
                 about(),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.Service;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -105,8 +106,8 @@ public record HeldOutbox(
                 row.getString("routing_key"),
                 row.getString("reason"),
                 row.getInt("attempts"),
-                requireNonNull(Rows.time(row, "created_at")),
-                Rows.time(row, "held_until"),
-                Rows.time(row, "given_up_at"));
+                requireNonNull(SqlTimes.instant(row, "created_at")),
+                SqlTimes.instant(row, "held_until"),
+                SqlTimes.instant(row, "given_up_at"));
     }
 }

@@ -4,6 +4,7 @@ import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.WaitingMessage;
 import dev.tidings.operations.Service;
+import dev.tidings.postgres.internal.inbox.UnhandledColumns;
 import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,11 +27,11 @@ public record Letter(DeadLetter facts, long version) {
 
     private static final String WHERE = " from {schema}.unhandled where id = ? and state in ('DEAD', 'DISCARDED')";
 
-    private static final String FIND = "select " + Rows.COLUMNS + ", " + VERSION + " as version" + WHERE;
+    private static final String FIND = "select " + UnhandledColumns.ALL + ", " + VERSION + " as version" + WHERE;
 
     /** substring reads only the first chunks of a large value, and octet_length none. */
     private static final String CONTENT =
-            "select " + Rows.COLUMNS + ", " + VERSION + """
+            "select " + UnhandledColumns.ALL + ", " + VERSION + """
          as version, properties, left(stack, %1$s) as stack,
         substring(body from 1 for %1$s) as body, octet_length(body) as body_size,
         substring(edited_body from 1 for %1$s) as edited, octet_length(edited_body) as edited_size
@@ -96,7 +97,7 @@ public record Letter(DeadLetter facts, long version) {
     }
 
     private static Letter letter(ResultSet row) throws SQLException {
-        return new Letter(Rows.letter(row), row.getLong("version"));
+        return new Letter(UnhandledColumns.letter(row), row.getLong("version"));
     }
 
     private static Content content(ResultSet row) throws SQLException {
@@ -117,7 +118,12 @@ public record Letter(DeadLetter facts, long version) {
         var count = "select count(*) from (select " + BEHIND + ") waiting";
         return new Behind(
                 service.query(
-                        "select " + Rows.COLUMNS + BEHIND, Rows::waiting, queue, subject, facts.id(), BEHIND_LISTED),
+                        "select " + UnhandledColumns.ALL + BEHIND,
+                        UnhandledColumns::waiting,
+                        queue,
+                        subject,
+                        facts.id(),
+                        BEHIND_LISTED),
                 service.query(count, row -> row.getLong(1), queue, subject, facts.id(), Rows.COUNTED)
                         .getFirst());
     }

@@ -3,6 +3,7 @@ package dev.tidings.operations.failed;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.cause.LetterFilter;
+import dev.tidings.postgres.internal.inbox.UnhandledColumns;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasSto
     public static final int SEARCHED = Rows.COUNTED;
 
     /** Reads the letters in the order of their index, and ends as soon as the page is full. */
-    private static final String OF_ALL = "select " + Rows.COLUMNS + """
+    private static final String OF_ALL = "select " + UnhandledColumns.ALL + """
           from (select * from {schema}.unhandled where state = '{state}' and id {beyond} ?
                  order by id {direction} limit %s) searched
          where {filter} order by id {direction} limit {limit}""".formatted(SEARCHED);
@@ -28,7 +29,7 @@ public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasSto
          order by id {direction} offset %s limit 2""".formatted(SEARCHED - 1);
 
     /** Reads a small queue through the unique index. So its letters are found behind a flood in another queue. */
-    private static final String OF_QUEUE = "select " + Rows.COLUMNS + """
+    private static final String OF_QUEUE = "select " + UnhandledColumns.ALL + """
           from (select * from {schema}.unhandled where queue = ? order by source, message_id limit %s) searched
          where state = '{state}' and id {beyond} ? and {filter} order by id {direction} limit {limit}""".formatted(Rows.COUNTED);
 
@@ -88,7 +89,9 @@ public record Letters(List<DeadLetter> list, @Nullable Long next, boolean hasSto
             Service service, String sql, Object[] arguments, LetterFilter filter, Page page) throws SQLException {
         for (int limit = page.limit(); ; limit = 15 * (limit + 1)) {
             var read = service.query(
-                    new Page(page.isNewestFirst(), page.position(), limit).in(sql), Rows::letter, arguments);
+                    new Page(page.isNewestFirst(), page.position(), limit).in(sql),
+                    UnhandledColumns::letter,
+                    arguments);
             var found = read.stream()
                     .filter(filter::hasCauseOf)
                     .limit(page.limit() + 1L)

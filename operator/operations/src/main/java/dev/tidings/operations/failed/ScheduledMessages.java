@@ -3,6 +3,7 @@ package dev.tidings.operations.failed;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.operations.Service;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -76,7 +77,7 @@ public record ScheduledMessages(
     }
 
     private static Scheduled scheduled(ResultSet row) throws SQLException {
-        var dueAt = requireNonNull(Rows.time(row, "due_at"));
+        var dueAt = requireNonNull(SqlTimes.instant(row, "due_at"));
         return new Scheduled(
                 row.getString("source"),
                 row.getString("message_id"),

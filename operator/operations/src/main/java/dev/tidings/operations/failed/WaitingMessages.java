@@ -3,12 +3,11 @@ package dev.tidings.operations.failed;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
-import dev.tidings.internal.deadletter.UnhandledViews.RetriesStatus;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
+import dev.tidings.postgres.internal.inbox.UnhandledColumns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ public record WaitingMessages(
                                            order by subject, id limit share) behind)) as size
           from given, unnest(queues) q (name)""";
 
-    private static final String LIST = "select " + Rows.COLUMNS
+    private static final String LIST = "select " + UnhandledColumns.ALL
             + " from {schema}.unhandled where id = any(?) and state in ('RETRY', 'BEHIND') order by id";
 
     /**
@@ -104,23 +103,19 @@ public record WaitingMessages(
         var seen = service.query(condition.in(STATUS), WaitingMessages::seen, arguments.toArray())
                 .getFirst();
         var ids = seen.ids().stream().limit(limit).toArray(Long[]::new);
-        var list = ids.length == 0 ? List.<WaitingMessage>of() : service.query(LIST, Rows::waiting, (Object) ids);
+        var list = ids.length == 0
+                ? List.<WaitingMessage>of()
+                : service.query(LIST, UnhandledColumns::waiting, (Object) ids);
         return new WaitingMessages(list, seen.status(), seen.ids().size() > limit ? ids[limit - 1] : null, isComplete);
     }
 
     private static Seen seen(ResultSet row) throws SQLException {
-        return new Seen(status(row), List.of((Long[]) row.getArray(7).getArray()));
+        return new Seen(
+                UnhandledColumns.status(row), List.of((Long[]) row.getArray(7).getArray()));
     }
 
     private static List<Size> sizes(Service service, List<String> queues, int upTo) throws SQLException {
         return service.query(
                 SIZES, row -> new Size(row.getString(1), row.getInt(2)), queues.toArray(String[]::new), upTo);
-    }
-
-    private static Retries.Status status(ResultSet row) throws SQLException {
-        long age = row.getLong(6);
-        var oldest = row.wasNull() ? null : Duration.ofMillis(Math.max(0, age));
-        return new RetriesStatus(
-                row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), oldest);
     }
 }

@@ -12,6 +12,7 @@ import dev.tidings.operations.flow.ServiceFlow.Backlogs;
 import dev.tidings.operations.flow.ServiceFlow.Binding;
 import dev.tidings.operations.flow.ServiceFlow.Publication;
 import dev.tidings.operations.flow.ServiceFlow.Queue;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Backlog.Place;
 import java.sql.ResultSet;
@@ -215,11 +216,6 @@ public final class FlowTables {
         return Waiting.NONE;
     }
 
-    private static @Nullable Duration age(ResultSet row, int column) throws SQLException {
-        long millis = row.getLong(column);
-        return row.wasNull() ? null : Duration.ofMillis(Math.max(0, millis));
-    }
-
     private record Outline(List<String> consumers, int relays) {
         static Outline of(ResultSet row) throws SQLException {
             return new Outline(List.of((String[]) row.getArray(1).getArray()), row.getInt(2));
@@ -230,7 +226,9 @@ public final class FlowTables {
         static Counted of(ResultSet row) throws SQLException {
             long count = row.getLong(4);
             return new Counted(
-                    row.getString(1), row.getString(2), new Waiting(count, count >= Backlog.BOUND, age(row, 3)));
+                    row.getString(1),
+                    row.getString(2),
+                    new Waiting(count, count >= Backlog.BOUND, SqlTimes.age(row, 3)));
         }
 
         boolean is(Place other) {
@@ -250,7 +248,7 @@ public final class FlowTables {
             boolean isBroadcast,
             @Nullable Duration lateBy) {
         static Recorded of(ResultSet row) throws SQLException {
-            return new Recorded(row.getString(1), row.getString(2), row.getBoolean(3), age(row, 4));
+            return new Recorded(row.getString(1), row.getString(2), row.getBoolean(3), SqlTimes.age(row, 4));
         }
     }
 

@@ -11,12 +11,11 @@ import dev.tidings.operations.job.Job.Progress;
 import dev.tidings.operations.job.Job.State;
 import dev.tidings.operations.text.Ages;
 import dev.tidings.operations.text.StorableText;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +81,9 @@ final class JobRows {
                         row.getDouble("rate"),
                         state == State.RUNNING && row.getBoolean("on_trial")),
                 state == State.STOPPED ? stop(row) : state.isActive() ? delay(row) : null,
-                requireNonNull(time(row, "as_of")),
-                time(row, "started_at"),
-                requireNonNull(time(row, "moved_at")));
+                requireNonNull(SqlTimes.instant(row, "as_of")),
+                SqlTimes.instant(row, "started_at"),
+                requireNonNull(SqlTimes.instant(row, "moved_at")));
     }
 
     private static Hold stop(ResultSet row) throws SQLException {
@@ -155,10 +154,5 @@ final class JobRows {
 
     static ReplayPace pace(ResultSet row) throws SQLException {
         return ReplayPace.DEFAULT.perSecond(row.getInt("per_second")).stopAbove(row.getDouble("stop_above"));
-    }
-
-    static @Nullable Instant time(ResultSet row, String column) throws SQLException {
-        var time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 }

@@ -10,6 +10,7 @@ import dev.tidings.operations.Service;
 import dev.tidings.operations.audit.JobEntries;
 import dev.tidings.operations.job.Job.Cause;
 import dev.tidings.operations.job.Job.State;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.spi.store.DeadLetterRecords;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -226,7 +227,7 @@ final class Step {
                 row.getBoolean("by_ids"),
                 new Action(row.getString("who"), verb.command(), row.getString("about"), row.getString("why")),
                 row.getString("why"),
-                requireNonNull(JobRows.time(row, "as_of")),
+                requireNonNull(SqlTimes.instant(row, "as_of")),
                 JobRows.pace(row),
                 row.getLong("total"),
                 row.getLong("taken"),

@@ -2,6 +2,7 @@ package dev.tidings.operations.saga;
 
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -107,7 +108,7 @@ public record SagaCounts(List<OfName> names, boolean hasOlder) {
                             row.getLong("completed"),
                             row.getLong("compensated"),
                             row.getLong("cancelled"),
-                            SagaSummary.time(row, "begun_at")));
+                            SqlTimes.instant(row, "begun_at")));
             return new SagaCounts(
                     names.stream().sorted(URGENT_FIRST).toList(),
                     !bound.query(HAS_OLDER, row -> true).isEmpty());

@@ -1,13 +1,9 @@
 package dev.tidings.operations.saga;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.operations.Service;
-import dev.tidings.saga.SagaStatus;
+import dev.tidings.postgres.internal.saga.PostgresSagas;
 import dev.tidings.saga.Sagas.SagaTransition;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,7 +21,7 @@ public record SagaReport(
         String stamp,
         SagaSteps steps,
         @Nullable String state,
-        List<Entry> log,
+        List<SagaTransition> log,
         boolean isLogComplete) {
 
     /** A preview of the state ends after so many characters. */
@@ -59,16 +55,6 @@ public record SagaReport(
         }
     }
 
-    public record Entry(
-            Instant at,
-            String cause,
-            @Nullable String causeId,
-            @Nullable SagaStatus from,
-            SagaStatus to,
-            String steps,
-            @Nullable String changed)
-            implements SagaTransition {}
-
     record Head(SagaSummary saga, String stamp, @Nullable String state) {}
 
     public static Optional<SagaReport> of(Service service, UUID id, Contents contents) throws SQLException {
@@ -76,7 +62,7 @@ public record SagaReport(
         if (head == null) return Optional.empty();
         var log = service.query(
                 LOG,
-                SagaReport::entry,
+                PostgresSagas::transition,
                 contents != Contents.NONE,
                 contents.length(CHANGE_PREVIEW),
                 id,
@@ -111,17 +97,5 @@ public record SagaReport(
                         id)
                 .stream()
                 .findFirst();
-    }
-
-    private static Entry entry(ResultSet row) throws SQLException {
-        var from = row.getString("from_status");
-        return new Entry(
-                requireNonNull(SagaSummary.time(row, "at")),
-                row.getString("cause"),
-                row.getString("cause_id"),
-                from == null ? null : SagaStatus.valueOf(from),
-                SagaStatus.valueOf(row.getString("to_status")),
-                row.getString("steps"),
-                row.getString("changed"));
     }
 }

@@ -2,6 +2,7 @@ package dev.tidings.operations.saga;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.saga.SagaStatus;
 import dev.tidings.saga.Sagas.SagaView;
@@ -10,7 +11,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -132,7 +132,7 @@ public record SagaSummary(
 
     public static SagaSummary read(ResultSet row) throws SQLException {
         var progress = JsonMapper.shared().readTree(row.getString("progress"));
-        var failed = time(row, "failed_at");
+        var failed = SqlTimes.instant(row, "failed_at");
         var request = row.getString("request");
         return new SagaSummary(
                 row.getObject("id", UUID.class),
@@ -144,10 +144,10 @@ public record SagaSummary(
                 progress.path("steps").valueStream().map(SagaSummary::reached).toList(),
                 waits(progress, JsonMapper.shared().readTree(row.getString("waits"))),
                 row.getString("correlation_id"),
-                time(row, "due_at"),
+                SqlTimes.instant(row, "due_at"),
                 failed == null ? null : new Failing(row.getInt("failures"), failed, row.getString("failure")),
-                requireNonNull(time(row, "begun_at")),
-                requireNonNull(time(row, "changed_at")),
+                requireNonNull(SqlTimes.instant(row, "begun_at")),
+                requireNonNull(SqlTimes.instant(row, "changed_at")),
                 request == null ? null : new Pending(SagaRequest.valueOf(request), row.getString("request_reason")));
     }
 
@@ -177,10 +177,5 @@ public record SagaSummary(
 
     private static @Nullable String text(JsonNode node, String member) {
         return node.path(member).isString() ? node.path(member).asString() : null;
-    }
-
-    static @Nullable Instant time(ResultSet row, String column) throws SQLException {
-        var time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 }

@@ -10,11 +10,10 @@ import dev.tidings.operations.story.Trace.Letter;
 import dev.tidings.operations.story.Trace.Reach;
 import dev.tidings.operations.story.Trace.Table;
 import dev.tidings.postgres.EventInspection.Stream;
+import dev.tidings.postgres.internal.inbox.PostgresHistory;
 import dev.tidings.spi.store.MessageHistory.Entry;
-import dev.tidings.spi.store.MessageHistory.Event;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -148,7 +147,7 @@ final class ServiceSearch {
     }
 
     List<Entry> history(Set<String> ids) throws SQLException {
-        return ByIndex.read(service, bound -> bound.query(HISTORY, ServiceSearch::entry, Sought.array(ids)));
+        return ByIndex.read(service, bound -> bound.query(HISTORY, PostgresHistory::entry, Sought.array(ids)));
     }
 
     Rows rows(Sought sought) throws SQLException {
@@ -182,19 +181,5 @@ final class ServiceSearch {
 
     private static Letter letter(ResultSet row) throws SQLException {
         return new Letter(row.getLong(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
-    }
-
-    private static Entry entry(ResultSet row) throws SQLException {
-        return new Entry(
-                row.getObject("at", OffsetDateTime.class).toInstant(),
-                row.getString("message_id"),
-                row.getString("correlation_id"),
-                row.getString("causation_id"),
-                row.getString("type"),
-                row.getString("subject"),
-                Event.valueOf(row.getString("event")),
-                row.getString("place"),
-                row.getInt("attempt"),
-                row.getString("detail"));
     }
 }

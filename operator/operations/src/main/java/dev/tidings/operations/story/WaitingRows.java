@@ -7,13 +7,11 @@ import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.story.Trace.Table;
 import dev.tidings.postgres.Unfinished;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.spi.store.Backlog.Place;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The search for waiting messages in one table. An index finds failed and scheduled messages by their own ids, and
@@ -124,15 +122,10 @@ final class WaitingRows {
                         row.getString("type"),
                         OrderKey.realSubject(row.getString("subject")),
                         row.getString("destination"),
-                        requireNonNull(time(row, "since")),
-                        time(row, "due"),
+                        requireNonNull(SqlTimes.instant(row, "since")),
+                        SqlTimes.instant(row, "due"),
                         row.getInt("attempts"),
                         row.getString("why")),
                 row.getObject("number", Long.class));
-    }
-
-    private static @Nullable Instant time(ResultSet row, String column) throws SQLException {
-        var time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 }

@@ -6,7 +6,6 @@ import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.deadletter.UnhandledViews.ContentRow;
-import dev.tidings.internal.deadletter.UnhandledViews.DeadLetterRow;
 import dev.tidings.internal.deadletter.UnhandledViews.GroupRow;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
@@ -92,7 +91,7 @@ public final class PostgresDeadLetters implements DeadLetterRecords {
             try (var statement = chosen(connection, sql, FilterSql.of(filter), after, limit);
                     var rows = statement.executeQuery()) {
                 var letters = new ArrayList<DeadLetter>();
-                while (rows.next()) letters.add(letter(rows));
+                while (rows.next()) letters.add(UnhandledColumns.letter(rows));
                 return letters;
             }
         });
@@ -105,18 +104,6 @@ public final class PostgresDeadLetters implements DeadLetterRecords {
         statement.setLong(1, after);
         statement.setInt(condition.bind(statement, 2), limit);
         return statement;
-    }
-
-    private static DeadLetter letter(ResultSet row) throws SQLException {
-        var discardedAt = SqlTimes.instant(row, "discarded_at");
-        return new DeadLetterRow(
-                row.getLong("id"),
-                UnhandledColumns.message(row),
-                requireNonNull(UnhandledColumns.failure(row)),
-                row.getInt("attempts"),
-                row.getInt("replays"),
-                row.getBoolean("blocks"),
-                discardedAt == null ? null : new DeadLetter.Discard(row.getString("discard_reason"), discardedAt));
     }
 
     @Override
@@ -133,7 +120,7 @@ public final class PostgresDeadLetters implements DeadLetterRecords {
 
     private static DeadLetter.Content content(ResultSet row) throws SQLException {
         return new ContentRow(
-                letter(row),
+                UnhandledColumns.letter(row),
                 StoredProperties.read(row.getString("properties")),
                 row.getBytes("body"),
                 row.getBytes("edited_body"),

@@ -95,7 +95,7 @@ public final class PostgresHistory implements MessageHistory {
         });
     }
 
-    private static Entry entry(ResultSet row) throws SQLException {
+    public static Entry entry(ResultSet row) throws SQLException {
         return new Entry(
                 requireNonNull(SqlTimes.instant(row, "at")),
                 row.getString("message_id"),

@@ -3,18 +3,11 @@ package dev.tidings.postgres.internal.inbox;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.deadletter.WaitingMessage;
-import dev.tidings.deadletter.WaitingMessage.State;
-import dev.tidings.internal.deadletter.UnhandledViews.RetriesStatus;
-import dev.tidings.internal.deadletter.UnhandledViews.WaitingRow;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.InSteps;
 import dev.tidings.postgres.internal.jdbc.Schema;
-import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.spi.DatabaseOutage;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,22 +72,11 @@ public final class PostgresRetries implements Retries {
                 statement.setInt(condition.bind(statement, 2), limit);
                 var waiting = new ArrayList<WaitingMessage>();
                 try (var rows = statement.executeQuery()) {
-                    while (rows.next()) waiting.add(waiting(rows));
+                    while (rows.next()) waiting.add(UnhandledColumns.waiting(rows));
                 }
                 return waiting;
             }
         });
-    }
-
-    private static WaitingMessage waiting(ResultSet row) throws SQLException {
-        boolean begun = row.getInt("attempts") > row.getInt("ended");
-        return new WaitingRow(
-                row.getLong("id"),
-                UnhandledColumns.message(row),
-                row.getString("state").equals("BEHIND") ? State.BEHIND : begun ? State.UNDER_WAY : State.RETRY,
-                SqlTimes.instant(row, "due_at"),
-                row.getInt("attempts"),
-                UnhandledColumns.failure(row));
     }
 
     @Override
@@ -105,10 +87,7 @@ public final class PostgresRetries implements Retries {
                 condition.bind(statement, 1);
                 try (var row = statement.executeQuery()) {
                     row.next();
-                    long age = row.getLong(6);
-                    var oldest = row.wasNull() ? null : Duration.ofMillis(Math.max(0, age));
-                    return new RetriesStatus(
-                            row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5), oldest);
+                    return UnhandledColumns.status(row);
                 }
             }
         });

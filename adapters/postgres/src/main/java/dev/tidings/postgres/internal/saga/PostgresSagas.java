@@ -146,7 +146,7 @@ public final class PostgresSagas implements Sagas {
         });
     }
 
-    private static SagaTransition transition(ResultSet row) throws SQLException {
+    public static SagaTransition transition(ResultSet row) throws SQLException {
         var from = row.getString("from_status");
         return new TransitionRow(
                 requireNonNull(SqlTimes.instant(row, "at")),
