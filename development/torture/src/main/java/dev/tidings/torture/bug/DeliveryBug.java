@@ -7,7 +7,6 @@ import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.store.UnhandledMessage;
 import dev.tidings.spi.store.UnhandledMessages;
-import dev.tidings.torture.fault.Faults;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,151 +20,140 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Defects between the broker and the handlers. */
-enum DeliveryBug implements SeededBug {
-    ACK_BEFORE_COMMIT("a delivery is settled before it is handled", "H10", "kill-consumer") {
-        @Override
-        public DefectPatch planting() {
-            return deliveries(delivery -> {
-                delivery.ack();
-                return method(Delivery.class, "open", (arguments, right) -> true)
-                        .apply(delivery);
-            });
-        }
-    },
-    /** Needs a cut while a consumer works. A reset mostly hits another line, or a consumer that is still starting. */
-    STALE_HANDLE("a handle whose channel is gone settles another message", "H3", "lost-ack,kill-consumer") {
-        @Override
-        public DefectPatch planting() {
-            var mixedUp = new AtomicBoolean();
-            return deliveries(delivery -> {
-                if (mixedUp.get()) delivery.ack(); // with an old delivery tag
-                return method(Delivery.class, "ack", (arguments, right) -> {
-                            if (!delivery.open()) mixedUp.set(true);
-                            return right.call(arguments);
-                        })
-                        .apply(method(Delivery.class, "open", (arguments, right) -> true)
-                                .apply(delivery));
-            });
-        }
-    },
-    ACKS_ALL_BEFORE("an ack settles what came before it, handled or not", "H3", "kill-consumer") {
-        @Override
-        public DefectPatch planting() {
-            Set<Delivery> open = ConcurrentHashMap.newKeySet();
-            return deliveries(delivery -> {
-                open.add(delivery);
-                return method(Delivery.class, "ack", (arguments, right) -> {
-                            for (var each : List.copyOf(open)) if (open.remove(each)) each.ack();
-                            return null;
-                        })
-                        .apply(method(Delivery.class, "open", (arguments, right) -> true)
-                                .apply(delivery));
-            });
-        }
-    },
-    NEVER_ACKS_SOME("every tenth ack is forgotten", "H5", "") {
-        @Override
-        public DefectPatch planting() {
-            var acks = new AtomicInteger();
-            return deliveries(method(
-                    Delivery.class,
-                    "ack",
-                    (arguments, right) -> acks.incrementAndGet() % 10 == 0 ? null : right.call(arguments)));
-        }
-    },
-    SILENTLY_DEAD("a consumer takes nothing after it came back", "H5", "reset,kill-leader") {
-        @Override
-        public DefectPatch planting() {
-            var dead = new AtomicBoolean();
-            return receivers(receiver -> delivery -> {
-                if (delivery.redelivered()) dead.set(true);
-                if (!dead.get()) receiver.accept(delivery);
-            });
-        }
-    },
-    REDELIVERED_NOT_TOLD("a redelivered message looks like a new one", "H8", "") {
-        @Override
-        public DefectPatch planting() {
-            return deliveries(method(Delivery.class, "redelivered", (arguments, right) -> false));
-        }
+final class DeliveryBug {
 
-        @Override
-        public boolean isDeadly() {
-            return true;
-        }
-    },
-    FIRST_OVERTAKEN("a later delivery of a subject is handled first", "H23", "") {
-        private static final int TOGETHER_MILLIS = 30;
+    private static final int TOGETHER_MILLIS = 30;
 
-        @Override
-        public DefectPatch planting() {
-            return receivers(receiver -> {
-                var held = new AtomicReference<@Nullable Delivery>();
-                return delivery -> {
-                    var before = held.getAndSet(null);
-                    if (before == null) {
-                        held.set(delivery);
-                        CompletableFuture.delayedExecutor(TOGETHER_MILLIS, TimeUnit.MILLISECONDS)
-                                .execute(() -> {
-                                    if (held.compareAndSet(delivery, null)) receiver.accept(delivery);
-                                });
-                        return;
-                    }
-                    receiver.accept(delivery);
-                    receiver.accept(before);
-                };
-            });
-        }
-    },
-    SHUTDOWN_WITHOUT_DRAIN("what is not handled at the stop is settled", "H19", "stop-consumer") {
-        @Override
-        public DefectPatch planting() {
-            Set<Delivery> open = ConcurrentHashMap.newKeySet();
-            return deliveries(delivery -> {
-                        open.add(delivery);
-                        return method(Delivery.class, "ack", (arguments, right) -> {
-                                    open.remove(delivery);
-                                    return right.call(arguments);
-                                })
+    static final List<SeededBug> ALL = List.of(
+            SeededBug.of(
+                    "ack-before-commit",
+                    "a delivery is settled before it is handled",
+                    "H10",
+                    "kill-consumer",
+                    () -> deliveries(delivery -> {
+                        delivery.ack();
+                        return method(Delivery.class, "open", (arguments, right) -> true)
                                 .apply(delivery);
-                    })
-                    .and(DefectPatch.broker(method(Broker.class, "consume", (arguments, right) -> {
-                        var consumption = (Broker.Consumption) requireNonNull(right.call(arguments));
-                        return method(Broker.Consumption.class, "close", (none, close) -> {
-                                    List.copyOf(open).forEach(Delivery::ack);
-                                    return close.call(none);
+                    })),
+            // Needs a cut while a consumer works. A reset mostly hits another line, or a consumer that is still
+            // starting.
+            SeededBug.of(
+                    "stale-handle",
+                    "a handle whose channel is gone settles another message",
+                    "H3",
+                    "lost-ack,kill-consumer",
+                    () -> {
+                        var mixedUp = new AtomicBoolean();
+                        return deliveries(delivery -> {
+                            if (mixedUp.get()) delivery.ack(); // with an old delivery tag
+                            return method(Delivery.class, "ack", (arguments, right) -> {
+                                        if (!delivery.open()) mixedUp.set(true);
+                                        return right.call(arguments);
+                                    })
+                                    .apply(method(Delivery.class, "open", (arguments, right) -> true)
+                                            .apply(delivery));
+                        });
+                    }),
+            SeededBug.of(
+                    "acks-all-before",
+                    "an ack settles what came before it, handled or not",
+                    "H3",
+                    "kill-consumer",
+                    () -> {
+                        Set<Delivery> open = ConcurrentHashMap.newKeySet();
+                        return deliveries(delivery -> {
+                            open.add(delivery);
+                            return method(Delivery.class, "ack", (arguments, right) -> {
+                                        for (var each : List.copyOf(open)) if (open.remove(each)) each.ack();
+                                        return null;
+                                    })
+                                    .apply(method(Delivery.class, "open", (arguments, right) -> true)
+                                            .apply(delivery));
+                        });
+                    }),
+            SeededBug.of("never-acks-some", "every tenth ack is forgotten", "H5", "", () -> {
+                var acks = new AtomicInteger();
+                return deliveries(method(
+                        Delivery.class,
+                        "ack",
+                        (arguments, right) -> acks.incrementAndGet() % 10 == 0 ? null : right.call(arguments)));
+            }),
+            SeededBug.of(
+                    "silently-dead", "a consumer takes nothing after it came back", "H5", "reset,kill-leader", () -> {
+                        var dead = new AtomicBoolean();
+                        return receivers(receiver -> delivery -> {
+                            if (delivery.redelivered()) dead.set(true);
+                            if (!dead.get()) receiver.accept(delivery);
+                        });
+                    }),
+            SeededBug.of(
+                            "redelivered-not-told",
+                            "a redelivered message looks like a new one",
+                            "H8",
+                            "",
+                            () -> deliveries(method(Delivery.class, "redelivered", (arguments, right) -> false)))
+                    .deadly(),
+            SeededBug.of(
+                    "first-overtaken",
+                    "a later delivery of a subject is handled first",
+                    "H23",
+                    "",
+                    () -> receivers(receiver -> {
+                        var held = new AtomicReference<@Nullable Delivery>();
+                        return delivery -> {
+                            var before = held.getAndSet(null);
+                            if (before == null) {
+                                held.set(delivery);
+                                CompletableFuture.delayedExecutor(TOGETHER_MILLIS, TimeUnit.MILLISECONDS)
+                                        .execute(() -> {
+                                            if (held.compareAndSet(delivery, null)) receiver.accept(delivery);
+                                        });
+                                return;
+                            }
+                            receiver.accept(delivery);
+                            receiver.accept(before);
+                        };
+                    })),
+            SeededBug.of(
+                    "shutdown-without-drain",
+                    "what is not handled at the stop is settled",
+                    "H19",
+                    "stop-consumer",
+                    () -> {
+                        Set<Delivery> open = ConcurrentHashMap.newKeySet();
+                        return deliveries(delivery -> {
+                                    open.add(delivery);
+                                    return method(Delivery.class, "ack", (arguments, right) -> {
+                                                open.remove(delivery);
+                                                return right.call(arguments);
+                                            })
+                                            .apply(delivery);
                                 })
-                                .apply(consumption);
-                    })));
-        }
-    },
-    REQUEUE_LOOP("what fails goes back to the queue", "H24", "") {
-        @Override
-        public DefectPatch planting() {
-            Set<String> failed = ConcurrentHashMap.newKeySet();
-            return deliveries(delivery -> method(Delivery.class, "ack", (arguments, right) -> {
-                                if (failed.remove(id(delivery))) delivery.requeue();
-                                else right.call(arguments);
-                                return null;
-                            })
-                            .apply(delivery))
-                    .and(DefectPatch.store(store ->
-                            store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> {
-                                failed.add(idOf((UnhandledMessage) arguments[0]));
-                                return null;
-                            }))));
-        }
-    };
+                                .and(DefectPatch.broker(method(Broker.class, "consume", (arguments, right) -> {
+                                    var consumption = (Broker.Consumption) requireNonNull(right.call(arguments));
+                                    return method(Broker.Consumption.class, "close", (none, close) -> {
+                                                List.copyOf(open).forEach(Delivery::ack);
+                                                return close.call(none);
+                                            })
+                                            .apply(consumption);
+                                })));
+                    }),
+            SeededBug.of("requeue-loop", "what fails goes back to the queue", "H24", "", () -> {
+                Set<String> failed = ConcurrentHashMap.newKeySet();
+                return deliveries(delivery -> method(Delivery.class, "ack", (arguments, right) -> {
+                                    if (failed.remove(id(delivery))) delivery.requeue();
+                                    else right.call(arguments);
+                                    return null;
+                                })
+                                .apply(delivery))
+                        .and(DefectPatch.store(store ->
+                                store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> {
+                                    failed.add(idOf((UnhandledMessage) arguments[0]));
+                                    return null;
+                                }))));
+            }));
 
-    private final String what;
-    private final String hazard;
-    private final String faults;
-
-    DeliveryBug(String what, String hazard, String faults) {
-        this.what = what;
-        this.hazard = hazard;
-        this.faults = faults;
-    }
+    private DeliveryBug() {}
 
     private static String idOf(UnhandledMessage message) {
         return requireNonNull(message.incoming().properties().messageId());
@@ -186,20 +174,5 @@ enum DeliveryBug implements SeededBug {
                 "consume",
                 (arguments, right) ->
                         right.call(arguments[0], arguments[1], change.apply((Consumer<Delivery>) arguments[2]))));
-    }
-
-    @Override
-    public String what() {
-        return what;
-    }
-
-    @Override
-    public String hazard() {
-        return hazard;
-    }
-
-    @Override
-    public List<String> faults() {
-        return Faults.words(faults);
     }
 }

@@ -8,7 +8,6 @@ import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;
-import dev.tidings.torture.fault.Faults;
 import java.net.URI;
 import java.sql.Connection;
 import java.time.Instant;
@@ -18,114 +17,107 @@ import java.util.function.UnaryOperator;
 import org.postgresql.PGConnection;
 
 /** Defects around the transaction that handles a message. */
-enum InboxBug implements SeededBug {
-    NOTHING_REMEMBERED("the inbox forgets what was handled", "H1", "lost-ack,kill-consumer") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> true)));
-        }
-    },
-    DEDUP_ANSWER_IGNORED("what was handled meanwhile takes effect again", "H10", "lost-ack,lost-ack,reset") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> {
-                        // The driver's own connection holds no write back, so the inbox answers.
-                        right.call(((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
-                        return true;
-                    }))
-                    .inbox(sightings(
-                            sighting -> sighting == DeduplicationResult.SEEN ? DeduplicationResult.UNSEEN : sighting)));
-        }
-    },
-    REMEMBERED_OUTSIDE("a message is remembered before its handler commits", "H10", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> {
-                var inbox = store.inbox();
-                return store.inbox(method(Inbox.class, "look", (arguments, right) -> {
-                            var answer = right.call(arguments);
-                            remember(store.transactions(), inbox, (List<?>) arguments[0]);
-                            return answer;
-                        }))
-                        .inbox(method(Inbox.class, "add", (arguments, right) -> true));
-            });
-        }
-    },
-    KEY_WITHOUT_SOURCE("two sources' messages of one id are the same", "H1", "") {
-        @Override
-        public DefectPatch planting() {
-            var one = URI.create("urn:one");
-            return keys(key -> new InboxKey(key.consumer(), one, key.id(), key.time()));
-        }
-    },
-    KEY_WITHOUT_CONSUMER("what one consumer has handled counts for all", "H1", "") {
-        @Override
-        public DefectPatch planting() {
-            return keys(key -> new InboxKey("one", key.source(), key.id(), key.time()));
-        }
-    },
-    TIME_OF_ARRIVAL("the key holds the time of arrival", "H28", "lost-ack,kill-consumer") {
-        @Override
-        public DefectPatch planting() {
-            return keys(key -> new InboxKey(key.consumer(), key.source(), key.id() + Instant.now(), key.time()));
-        }
-    },
-    HORIZON_TOO_NEAR("what is older than a moment counts as forgotten", "H28", "pause-broker") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.sql(
-                            "inbox_lookup",
-                            "\"time\" < (select forgotten_before from inbox_horizon where singleton)",
-                            "\"time\" < now() - interval '2 s'")
-                    .and(DefectPatch.sql(
-                            "inbox_lookup_all",
-                            "k.time < (select forgotten_before from inbox_horizon where singleton)",
-                            "k.time < now() - interval '2 s'"));
-        }
-    },
-    COMMITTED_TWICE("a transaction runs and commits twice", "H10", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.transactions(method(Transactions.class, "call", (arguments, right) -> {
-                right.call(arguments);
-                return right.call(arguments);
-            }));
-        }
-    },
-    UNKNOWN_COMMIT_REPEATED("a commit without an answer is done again", "H10", "lost-commit") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.transactions(method(Transactions.class, "call", (arguments, right) -> {
-                try {
-                    return right.call(arguments);
-                } catch (UnavailableException e) {
-                    return right.call(arguments);
-                }
-            }));
-        }
-    },
-    OUTAGE_IS_SUCCESS("a database that is down counts as done", "H24", "kill-database,reset,lost-commit") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.transactions(method(Transactions.class, "call", (arguments, right) -> {
-                try {
-                    return right.call(arguments);
-                } catch (UnavailableException e) {
-                    return null;
-                }
-            }));
-        }
-    };
+final class InboxBug {
 
-    private final String what;
-    private final String hazard;
-    private final String faults;
+    static final List<SeededBug> ALL = List.of(
+            SeededBug.of(
+                    "nothing-remembered",
+                    "the inbox forgets what was handled",
+                    "H1",
+                    "lost-ack,kill-consumer",
+                    () -> DefectPatch.store(
+                            store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> true)))),
+            SeededBug.of(
+                    "dedup-answer-ignored",
+                    "what was handled meanwhile takes effect again",
+                    "H10",
+                    "lost-ack,lost-ack,reset",
+                    () -> DefectPatch.store(store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> {
+                                // The driver's own connection holds no write back, so the inbox answers.
+                                right.call(((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
+                                return true;
+                            }))
+                            .inbox(sightings(sighting ->
+                                    sighting == DeduplicationResult.SEEN ? DeduplicationResult.UNSEEN : sighting)))),
+            SeededBug.of(
+                    "remembered-outside",
+                    "a message is remembered before its handler commits",
+                    "H10",
+                    "",
+                    () -> DefectPatch.store(store -> {
+                        var inbox = store.inbox();
+                        return store.inbox(method(Inbox.class, "look", (arguments, right) -> {
+                                    var answer = right.call(arguments);
+                                    remember(store.transactions(), inbox, (List<?>) arguments[0]);
+                                    return answer;
+                                }))
+                                .inbox(method(Inbox.class, "add", (arguments, right) -> true));
+                    })),
+            SeededBug.of("key-without-source", "two sources' messages of one id are the same", "H1", "", () -> {
+                var one = URI.create("urn:one");
+                return keys(key -> new InboxKey(key.consumer(), one, key.id(), key.time()));
+            }),
+            SeededBug.of(
+                    "key-without-consumer",
+                    "what one consumer has handled counts for all",
+                    "H1",
+                    "",
+                    () -> keys(key -> new InboxKey("one", key.source(), key.id(), key.time()))),
+            SeededBug.of(
+                    "time-of-arrival",
+                    "the key holds the time of arrival",
+                    "H28",
+                    "lost-ack,kill-consumer",
+                    () -> keys(
+                            key -> new InboxKey(key.consumer(), key.source(), key.id() + Instant.now(), key.time()))),
+            SeededBug.of(
+                    "horizon-too-near",
+                    "what is older than a moment counts as forgotten",
+                    "H28",
+                    "pause-broker",
+                    () -> DefectPatch.sql(
+                                    "inbox_lookup",
+                                    "\"time\" < (select forgotten_before from inbox_horizon where singleton)",
+                                    "\"time\" < now() - interval '2 s'")
+                            .and(DefectPatch.sql(
+                                    "inbox_lookup_all",
+                                    "k.time < (select forgotten_before from inbox_horizon where singleton)",
+                                    "k.time < now() - interval '2 s'"))),
+            SeededBug.of(
+                    "committed-twice",
+                    "a transaction runs and commits twice",
+                    "H10",
+                    "",
+                    () -> DefectPatch.transactions(method(Transactions.class, "call", (arguments, right) -> {
+                        right.call(arguments);
+                        return right.call(arguments);
+                    }))),
+            SeededBug.of(
+                    "unknown-commit-repeated",
+                    "a commit without an answer is done again",
+                    "H10",
+                    "lost-commit",
+                    () -> DefectPatch.transactions(method(Transactions.class, "call", (arguments, right) -> {
+                        try {
+                            return right.call(arguments);
+                        } catch (UnavailableException e) {
+                            return right.call(arguments);
+                        }
+                    }))),
+            SeededBug.of(
+                    "outage-is-success",
+                    "a database that is down counts as done",
+                    "H24",
+                    "kill-database,reset,lost-commit",
+                    () -> DefectPatch.transactions(method(Transactions.class, "call", (arguments, right) -> {
+                        try {
+                            return right.call(arguments);
+                        } catch (UnavailableException e) {
+                            return null;
+                        }
+                    }))));
 
-    InboxBug(String what, String hazard, String faults) {
-        this.what = what;
-        this.hazard = hazard;
-        this.faults = faults;
-    }
+    private InboxBug() {}
 
     private static UnaryOperator<Inbox> sightings(UnaryOperator<DeduplicationResult> change) {
         return method(Inbox.class, "look", (arguments, right) -> {
@@ -155,20 +147,5 @@ enum InboxBug implements SeededBug {
                     for (var each : (List<?>) arguments[1]) changed.add(change.apply((InboxKey) each));
                     return right.call((Connection) arguments[0], changed);
                 })));
-    }
-
-    @Override
-    public String what() {
-        return what;
-    }
-
-    @Override
-    public String hazard() {
-        return hazard;
-    }
-
-    @Override
-    public List<String> faults() {
-        return Faults.words(faults);
     }
 }

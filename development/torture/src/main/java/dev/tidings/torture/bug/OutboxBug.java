@@ -13,7 +13,6 @@ import dev.tidings.spi.store.OutboxRecords.Position;
 import dev.tidings.spi.store.OutboxRecords.Settled;
 import dev.tidings.spi.store.OutboxRecords.Sweep;
 import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.torture.fault.Faults;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -29,132 +28,131 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Defects between the publishing transaction and the relay. */
-enum OutboxBug implements SeededBug {
-    OUTSIDE_THE_TRANSACTION("what is published is stored after the commit", "H10", "kill-producer,kill-consumer") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.writing(method(Outbox.class, "add", (arguments, right) -> {
-                var url = ((Connection) arguments[0]).getMetaData().getURL();
-                Thread.ofVirtual().start(() -> later(url, connection -> right.call(connection, arguments[1])));
-                return null;
-            })));
-        }
-    },
-    COMMAND_MAY_GO_NOWHERE("a command need not be routable", "H2", "unbind") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.writing(method(Outbox.class, "add", (arguments, right) -> {
-                var free = new ArrayList<PendingMessage>();
-                for (var each : (List<?>) arguments[1])
-                    if (each instanceof PendingMessage(var message, var subject, var must))
-                        free.add(new PendingMessage(message, subject, false));
-                return right.call(arguments[0], free);
-            })));
-        }
-    },
-    DELETED_WHEN_CLAIMED("a row goes when it is claimed", "H1", "kill-leader,cut-frozen") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store ->
-                    store.records(records -> method(OutboxRecords.class, "claim", (arguments, right) -> {
-                                var claim = (Claim) requireNonNull(right.call(arguments));
-                                records.remove((String) arguments[0], settled(claim, (List<?>) arguments[1]));
-                                return claim;
-                            })
-                            .apply(records)));
-        }
-    },
-    ROWS_STAY("rows do not go after their confirms", "H11", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.records(method(
-                    OutboxRecords.class, "remove", (arguments, right) -> ((Collection<?>) arguments[1]).size())));
-        }
-    },
-    LANE_ORDER_IGNORED("rows of a lane leave in any order", "H22", "") {
-        @Override
-        public DefectPatch planting() {
-            return claims(claim -> claim(claim, claim.rows().reversed()));
-        }
-    },
-    SUBJECT_TOGETHER("several of a subject wait for their confirms", "H22", "full-queue") {
-        @Override
-        public DefectPatch planting() {
-            return claims(claim -> claim(
-                    claim, claim.rows().stream().map(OutboxBug::withoutSubject).toList()));
-        }
-    },
-    GAP_SKIPPED("rows below the relay's cursor are not asked for", "H21", "cut-frozen,reset") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.records(method(OutboxRecords.class, "claim", (arguments, right) -> {
-                var positions = new ArrayList<Position>();
-                for (var each : (List<?>) arguments[1])
-                    if (each instanceof Position(var lane, var epoch, var after, var ids, var sweep))
-                        positions.add(new Position(lane, epoch, after, List.of(), Sweep.NONE));
-                return right.call(arguments[0], positions, arguments[2]);
-            })));
-        }
-    },
-    HELD_FOR_EVER("a row that nobody took is not tried again", "H2", "unbind") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.records(method(OutboxRecords.class, "hold", (arguments, right) -> {
-                var held = new ArrayList<OutboxRecord.Held>();
-                for (var each : (Collection<?>) arguments[1])
-                    if (each instanceof OutboxRecord.Held(var key, var wait, var reason))
-                        held.add(new OutboxRecord.Held(key, new OutboxRecord.Wait.ForAPerson(), reason));
-                return right.call(arguments[0], held);
-            })));
-        }
-    },
-    EPOCH_NOT_CHECKED("whoever lost a lane still claims and removes its rows", "H11", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.sql(
-                            "outbox_claim", "where l.owner = me and l.expires_at > clock_timestamp()", "where true")
-                    .and(DefectPatch.sql("outbox_claim", "and l.epoch = p.epoch", ""))
-                    .and(DefectPatch.sql(
-                            "outbox_claim_new",
-                            "where l.owner = me and l.expires_at > clock_timestamp() and l.epoch = p.epoch",
-                            ""))
-                    .and(lease(Duration.ofMillis(100)));
-        }
-    },
-    LEASE_NEVER_RENEWED("a relay believes in leases that have ended", "H12", "") {
-        @Override
-        public DefectPatch planting() {
-            Map<Integer, Long> believed = new ConcurrentHashMap<>();
-            return DefectPatch.store(store -> store.lanes(method(
-                            Lanes.class,
-                            "renew",
-                            (arguments, right) -> new Lanes.Share(new Lanes.Renewal(believed, 1), Lane.COUNT)))
-                    .lanes(method(Lanes.class, "take", (arguments, right) -> {
-                        var taken = (Map<?, ?>) requireNonNull(right.call(arguments));
-                        taken.forEach((lane, epoch) -> believed.put((Integer) lane, (Long) epoch));
-                        return taken;
-                    })));
-        }
-    },
-    SCHEDULED_STAYS("a scheduled message moves and stays", "H25", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.sql(
-                    "scheduled_move",
-                    "delete from scheduled s where",
-                    "update scheduled s set due_at = clock_timestamp() where");
-        }
-    };
+final class OutboxBug {
 
-    private final String what;
-    private final String hazard;
-    private final String faults;
+    static final List<SeededBug> ALL = List.of(
+            SeededBug.of(
+                    "outside-the-transaction",
+                    "what is published is stored after the commit",
+                    "H10",
+                    "kill-producer,kill-consumer",
+                    () -> DefectPatch.store(store -> store.writing(method(Outbox.class, "add", (arguments, right) -> {
+                        var url = ((Connection) arguments[0]).getMetaData().getURL();
+                        Thread.ofVirtual().start(() -> later(url, connection -> right.call(connection, arguments[1])));
+                        return null;
+                    })))),
+            SeededBug.of(
+                    "command-may-go-nowhere",
+                    "a command need not be routable",
+                    "H2",
+                    "unbind",
+                    () -> DefectPatch.store(store -> store.writing(method(Outbox.class, "add", (arguments, right) -> {
+                        var free = new ArrayList<PendingMessage>();
+                        for (var each : (List<?>) arguments[1])
+                            if (each instanceof PendingMessage(var message, var subject, var must))
+                                free.add(new PendingMessage(message, subject, false));
+                        return right.call(arguments[0], free);
+                    })))),
+            SeededBug.of(
+                    "deleted-when-claimed",
+                    "a row goes when it is claimed",
+                    "H1",
+                    "kill-leader,cut-frozen",
+                    () -> DefectPatch.store(store ->
+                            store.records(records -> method(OutboxRecords.class, "claim", (arguments, right) -> {
+                                        var claim = (Claim) requireNonNull(right.call(arguments));
+                                        records.remove((String) arguments[0], settled(claim, (List<?>) arguments[1]));
+                                        return claim;
+                                    })
+                                    .apply(records)))),
+            SeededBug.of(
+                    "rows-stay",
+                    "rows do not go after their confirms",
+                    "H11",
+                    "",
+                    () -> DefectPatch.store(store -> store.records(method(
+                            OutboxRecords.class,
+                            "remove",
+                            (arguments, right) -> ((Collection<?>) arguments[1]).size())))),
+            SeededBug.of(
+                    "lane-order-ignored",
+                    "rows of a lane leave in any order",
+                    "H22",
+                    "",
+                    () -> claims(claim -> claim(claim, claim.rows().reversed()))),
+            SeededBug.of(
+                    "subject-together",
+                    "several of a subject wait for their confirms",
+                    "H22",
+                    "full-queue",
+                    () -> claims(claim -> claim(
+                            claim,
+                            claim.rows().stream().map(OutboxBug::withoutSubject).toList()))),
+            SeededBug.of(
+                    "gap-skipped",
+                    "rows below the relay's cursor are not asked for",
+                    "H21",
+                    "cut-frozen,reset",
+                    () -> DefectPatch.store(store ->
+                            store.records(method(OutboxRecords.class, "claim", (arguments, right) -> {
+                                var positions = new ArrayList<Position>();
+                                for (var each : (List<?>) arguments[1])
+                                    if (each instanceof Position(var lane, var epoch, var after, var ids, var sweep))
+                                        positions.add(new Position(lane, epoch, after, List.of(), Sweep.NONE));
+                                return right.call(arguments[0], positions, arguments[2]);
+                            })))),
+            SeededBug.of(
+                    "held-for-ever",
+                    "a row that nobody took is not tried again",
+                    "H2",
+                    "unbind",
+                    () -> DefectPatch.store(store ->
+                            store.records(method(OutboxRecords.class, "hold", (arguments, right) -> {
+                                var held = new ArrayList<OutboxRecord.Held>();
+                                for (var each : (Collection<?>) arguments[1])
+                                    if (each instanceof OutboxRecord.Held(var key, var wait, var reason))
+                                        held.add(
+                                                new OutboxRecord.Held(key, new OutboxRecord.Wait.ForAPerson(), reason));
+                                return right.call(arguments[0], held);
+                            })))),
+            SeededBug.of(
+                    "epoch-not-checked",
+                    "whoever lost a lane still claims and removes its rows",
+                    "H11",
+                    "",
+                    () -> DefectPatch.sql(
+                                    "outbox_claim",
+                                    "where l.owner = me and l.expires_at > clock_timestamp()",
+                                    "where true")
+                            .and(DefectPatch.sql("outbox_claim", "and l.epoch = p.epoch", ""))
+                            .and(DefectPatch.sql(
+                                    "outbox_claim_new",
+                                    "where l.owner = me and l.expires_at > clock_timestamp() and l.epoch = p.epoch",
+                                    ""))
+                            .and(lease(Duration.ofMillis(100)))),
+            SeededBug.of("lease-never-renewed", "a relay believes in leases that have ended", "H12", "", () -> {
+                Map<Integer, Long> believed = new ConcurrentHashMap<>();
+                return DefectPatch.store(store -> store.lanes(method(
+                                Lanes.class,
+                                "renew",
+                                (arguments, right) -> new Lanes.Share(new Lanes.Renewal(believed, 1), Lane.COUNT)))
+                        .lanes(method(Lanes.class, "take", (arguments, right) -> {
+                            var taken = (Map<?, ?>) requireNonNull(right.call(arguments));
+                            taken.forEach((lane, epoch) -> believed.put((Integer) lane, (Long) epoch));
+                            return taken;
+                        })));
+            }),
+            SeededBug.of(
+                    "scheduled-stays",
+                    "a scheduled message moves and stays",
+                    "H25",
+                    "",
+                    () -> DefectPatch.sql(
+                            "scheduled_move",
+                            "delete from scheduled s where",
+                            "update scheduled s set due_at = clock_timestamp() where")));
 
-    OutboxBug(String what, String hazard, String faults) {
-        this.what = what;
-        this.hazard = hazard;
-        this.faults = faults;
-    }
+    private OutboxBug() {}
 
     private static List<Settled> settled(Claim claim, List<?> positions) {
         var epochs = new HashMap<Integer, Long>();
@@ -204,20 +202,5 @@ enum OutboxBug implements SeededBug {
                         Lanes.class, "take", (arguments, right) -> right.call(arguments[0], arguments[1], lease)))
                 .lanes(method(
                         Lanes.class, "renew", (arguments, right) -> right.call(arguments[0], lease, arguments[2]))));
-    }
-
-    @Override
-    public String what() {
-        return what;
-    }
-
-    @Override
-    public String hazard() {
-        return hazard;
-    }
-
-    @Override
-    public List<String> faults() {
-        return Faults.words(faults);
     }
 }

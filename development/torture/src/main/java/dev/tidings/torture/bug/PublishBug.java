@@ -10,7 +10,6 @@ import dev.tidings.spi.PublishOutcome.NotSent;
 import dev.tidings.spi.PublishOutcome.Refused;
 import dev.tidings.spi.PublishOutcome.Unknown;
 import dev.tidings.spi.PublishOutcome.Unroutable;
-import dev.tidings.torture.fault.Faults;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,71 +18,67 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Defects between the relay and the broker. */
-enum PublishBug implements SeededBug {
-    CONFIRM_NOT_AWAITED("a row goes before its confirm", "H1", "cut-frozen,kill-leader") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.broker(method(Broker.class, "publish", (arguments, right) -> {
-                right.call(arguments);
-                return CompletableFuture.completedStage(new Confirmed());
-            }));
-        }
-    },
-    MANDATORY_OFF("what no queue got counts as confirmed", "H2", "unbind") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.broker(outcomes(outcome -> outcome instanceof Unroutable ? new Confirmed() : outcome));
-        }
-    },
-    RETURN_AFTER_CONFIRM("a return is matched to the message after it", "H2", "unbind") {
-        @Override
-        public DefectPatch planting() {
-            var late = new AtomicReference<PublishOutcome>(new Confirmed());
-            return DefectPatch.broker(outcomes(outcome -> switch (outcome) {
-                case Unroutable returned -> late.getAndSet(returned);
-                case Confirmed confirmed -> late.getAndSet(confirmed);
-                case Refused refused -> refused;
-                case NotSent notSent -> notSent;
-                case Unknown unknown -> unknown;
-            }));
-        }
-    },
-    UNKNOWN_IS_CONFIRMED("no answer counts as confirmed", "H9", "cut-frozen,reset") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.broker(outcomes(outcome -> outcome instanceof Unknown ? new Confirmed() : outcome));
-        }
-    },
-    REFUSED_IS_CONFIRMED("a refusal counts as confirmed", "H9", "kill-leader") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.broker(outcomes(outcome ->
-                            outcome instanceof Refused || outcome instanceof NotSent ? new Confirmed() : outcome))
-                    .and(DefectPatch.broker(method(Broker.class, "takesMessages", (arguments, right) -> true)));
-        }
-    },
-    WAITS_FOR_EVER("a confirm that does not come is awaited for ever", "H9", "cut-frozen,kill-leader") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.broker(method(Broker.class, "publish", (arguments, right) -> {
-                var answered = new CompletableFuture<PublishOutcome>();
-                stage(right.call(arguments)).thenAccept(outcome -> {
-                    if (!(outcome instanceof Unknown)) answered.complete(outcome);
-                });
-                return answered.minimalCompletionStage();
-            }));
-        }
-    };
+final class PublishBug {
 
-    private final String what;
-    private final String hazard;
-    private final String faults;
+    static final List<SeededBug> ALL = List.of(
+            SeededBug.of(
+                    "confirm-not-awaited",
+                    "a row goes before its confirm",
+                    "H1",
+                    "cut-frozen,kill-leader",
+                    () -> DefectPatch.broker(method(Broker.class, "publish", (arguments, right) -> {
+                        right.call(arguments);
+                        return CompletableFuture.completedStage(new Confirmed());
+                    }))),
+            SeededBug.of(
+                    "mandatory-off",
+                    "what no queue got counts as confirmed",
+                    "H2",
+                    "unbind",
+                    () -> DefectPatch.broker(
+                            outcomes(outcome -> outcome instanceof Unroutable ? new Confirmed() : outcome))),
+            SeededBug.of("return-after-confirm", "a return is matched to the message after it", "H2", "unbind", () -> {
+                var late = new AtomicReference<PublishOutcome>(new Confirmed());
+                return DefectPatch.broker(outcomes(outcome -> switch (outcome) {
+                    case Unroutable returned -> late.getAndSet(returned);
+                    case Confirmed confirmed -> late.getAndSet(confirmed);
+                    case Refused refused -> refused;
+                    case NotSent notSent -> notSent;
+                    case Unknown unknown -> unknown;
+                }));
+            }),
+            SeededBug.of(
+                    "unknown-is-confirmed",
+                    "no answer counts as confirmed",
+                    "H9",
+                    "cut-frozen,reset",
+                    () -> DefectPatch.broker(
+                            outcomes(outcome -> outcome instanceof Unknown ? new Confirmed() : outcome))),
+            SeededBug.of(
+                    "refused-is-confirmed",
+                    "a refusal counts as confirmed",
+                    "H9",
+                    "kill-leader",
+                    () -> DefectPatch.broker(
+                                    outcomes(outcome -> outcome instanceof Refused || outcome instanceof NotSent
+                                            ? new Confirmed()
+                                            : outcome))
+                            .and(DefectPatch.broker(
+                                    method(Broker.class, "takesMessages", (arguments, right) -> true)))),
+            SeededBug.of(
+                    "waits-for-ever",
+                    "a confirm that does not come is awaited for ever",
+                    "H9",
+                    "cut-frozen,kill-leader",
+                    () -> DefectPatch.broker(method(Broker.class, "publish", (arguments, right) -> {
+                        var answered = new CompletableFuture<PublishOutcome>();
+                        stage(right.call(arguments)).thenAccept(outcome -> {
+                            if (!(outcome instanceof Unknown)) answered.complete(outcome);
+                        });
+                        return answered.minimalCompletionStage();
+                    }))));
 
-    PublishBug(String what, String hazard, String faults) {
-        this.what = what;
-        this.hazard = hazard;
-        this.faults = faults;
-    }
+    private PublishBug() {}
 
     @SuppressWarnings("unchecked") // the port declares this type
     private static CompletionStage<PublishOutcome> stage(@Nullable Object result) {
@@ -95,20 +90,5 @@ enum PublishBug implements SeededBug {
                 Broker.class,
                 "publish",
                 (arguments, right) -> stage(right.call(arguments)).thenApply(change));
-    }
-
-    @Override
-    public String what() {
-        return what;
-    }
-
-    @Override
-    public String hazard() {
-        return hazard;
-    }
-
-    @Override
-    public List<String> faults() {
-        return Faults.words(faults);
     }
 }

@@ -9,15 +9,15 @@ public final class SeededBugs {
     private SeededBugs() {}
 
     public static List<SeededBug> all() {
-        return Stream.<SeededBug[]>of(
-                        PublishBug.values(),
-                        OutboxBug.values(),
-                        DeliveryBug.values(),
-                        InboxBug.values(),
-                        UnhandledBug.values(),
-                        QueueBug.values(),
-                        KafkaBug.values())
-                .flatMap(Stream::of)
+        return Stream.of(
+                        PublishBug.ALL,
+                        OutboxBug.ALL,
+                        DeliveryBug.ALL,
+                        InboxBug.ALL,
+                        UnhandledBug.ALL,
+                        QueueBug.ALL,
+                        KafkaBug.ALL)
+                .flatMap(List::stream)
                 .toList();
     }
 

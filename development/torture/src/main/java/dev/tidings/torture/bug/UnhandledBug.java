@@ -9,7 +9,6 @@ import dev.tidings.spi.store.Failure;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.UnhandledMessages;
-import dev.tidings.torture.fault.Faults;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,155 +20,156 @@ import org.postgresql.PGConnection;
 import org.slf4j.LoggerFactory;
 
 /** Defects in the storage of unhandled messages. */
-enum UnhandledBug implements SeededBug {
-    ACK_BEFORE_STORED("a retry is settled before it is stored", "H25", "kill-consumer") {
-        private static final int LATER_MILLIS = 1_500;
+final class UnhandledBug {
 
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store ->
-                    store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> {
-                        CompletableFuture.delayedExecutor(LATER_MILLIS, TimeUnit.MILLISECONDS)
-                                .execute(() -> {
-                                    try {
-                                        right.call(arguments);
-                                    } catch (Throwable e) {
-                                        LoggerFactory.getLogger(UnhandledBug.class)
-                                                .debug("not stored", e);
-                                    }
-                                });
-                        return null;
-                    })));
-        }
-    },
-    RETRY_DROPPED("what fails is not kept", "H25", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(
-                    store -> store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> null)));
-        }
-    },
-    ATTEMPTS_COUNTED_AFTER("an attempt is counted when it has ended", "H8", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.sql("unhandled_claim", ", attempts = u.attempts + 1", "")
-                    .and(lease(Duration.ofMillis(500)));
-        }
+    private static final int LATER_MILLIS = 1_500;
 
-        @Override
-        public boolean isDeadly() {
-            return true;
-        }
-    },
-    ATTEMPTS_FORGOTTEN("every try is the first", "H25", "") {
-        @Override
-        public DefectPatch planting() {
-            return claims(claim -> new Claimed(
-                    claim.id(),
-                    claim.token(),
-                    claim.message(),
-                    1,
-                    claim.deaths(),
-                    claim.handled(),
-                    claim.awaitingVersion()));
-        }
-    },
-    CLAIM_NOT_CHECKED("whoever lost a claim still settles it", "H12", "reset") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.sql("unhandled_settle", "gone.claim <> token or ", "")
-                    .and(DefectPatch.sql("unhandled_settle", "u.id = settled and u.claim = token", "u.id = settled"))
-                    .and(lease(Duration.ofMillis(1)))
-                    .and(DefectPatch.store(store -> store.inbox(method(Inbox.class, "add", (arguments, right) -> {
-                        // The driver's own connection holds no write back, so the inbox answers.
-                        right.call(((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
-                        return true;
-                    }))));
-        }
-    },
-    CLAIM_LEASE_SHORTER("a claim ends sooner than its holder believes", "H17", "") {
-        @Override
-        public DefectPatch planting() {
-            return lease(Duration.ofMillis(1));
-        }
-    },
-    BLOCKED_LOOKS_FREE("a subject that waits for a retry looks free", "H27", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store -> store.inbox(method(Inbox.class, "look", (arguments, right) -> {
-                var changed = new ArrayList<DeduplicationResult>();
-                for (var each : (List<?>) requireNonNull(right.call(arguments)))
-                    changed.add(
-                            each == DeduplicationResult.BLOCKED
-                                    ? DeduplicationResult.UNSEEN
-                                    : (DeduplicationResult) each);
-                return changed;
-            })));
-        }
-    },
-    WAITING_IS_DROPPED("what waits behind another is not kept", "H27", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(
-                    store -> store.messages(method(UnhandledMessages.class, "waitBehind", (arguments, right) -> true)));
-        }
-    },
-    LOST_WAKE_UP("whoever waits for a subject is not told that it is free", "H27", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.sql(
-                    "unhandled_next", "first_state = 'BEHIND'", "false"); // the poll would repair a lost signal
-        }
-    },
-    DISCARD_RELEASES_NOTHING("a discard leaves its subject blocked", "H27", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.sql("unhandled_next", "f.blocks and f.state <> 'DISCARDED'", "f.blocks")
-                    // Otherwise this function would release the next message a little later.
-                    .and(DefectPatch.sql("unhandled_promote", "before.state <> 'DISCARDED' and ", ""));
-        }
-    },
-    DEAD_LETTER_DROPPED("a dead letter is thrown away", "H7", "") {
-        @Override
-        public DefectPatch planting() {
-            return trigger("new.state = 'DEAD'");
-        }
-    },
-    REPLAY_DROPPED("a dead letter that is replayed is gone", "H28", "") {
-        @Override
-        public DefectPatch planting() {
-            return trigger("old.state = 'DEAD' and new.state = 'RETRY'");
-        }
-    },
-    SETTLED_BUT_NOT_GONE("what took effect stays in retry", "H25", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(
-                    store -> store.returns(method(Returns.class, "settle", (arguments, right) -> true)));
-        }
-    },
-    DEAD_AT_ONCE("the first failure is the last", "H6", "") {
-        @Override
-        public DefectPatch planting() {
-            return DefectPatch.store(store ->
-                    store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> {
-                        var failure = (Failure) arguments[1];
-                        return right.call(
-                                arguments[0],
-                                new Failure(failure.attempts(), failure.reason(), failure.detail(), null, null, null));
-                    })));
-        }
-    };
+    static final List<SeededBug> ALL = List.of(
+            SeededBug.of(
+                    "ack-before-stored",
+                    "a retry is settled before it is stored",
+                    "H25",
+                    "kill-consumer",
+                    () -> DefectPatch.store(store ->
+                            store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> {
+                                CompletableFuture.delayedExecutor(LATER_MILLIS, TimeUnit.MILLISECONDS)
+                                        .execute(() -> {
+                                            try {
+                                                right.call(arguments);
+                                            } catch (Throwable e) {
+                                                LoggerFactory.getLogger(UnhandledBug.class)
+                                                        .debug("not stored", e);
+                                            }
+                                        });
+                                return null;
+                            })))),
+            SeededBug.of(
+                    "retry-dropped",
+                    "what fails is not kept",
+                    "H25",
+                    "",
+                    () -> DefectPatch.store(store ->
+                            store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> null)))),
+            SeededBug.of(
+                            "attempts-counted-after",
+                            "an attempt is counted when it has ended",
+                            "H8",
+                            "",
+                            () -> DefectPatch.sql("unhandled_claim", ", attempts = u.attempts + 1", "")
+                                    .and(lease(Duration.ofMillis(500))))
+                    .deadly(),
+            SeededBug.of(
+                    "attempts-forgotten",
+                    "every try is the first",
+                    "H25",
+                    "",
+                    () -> claims(claim -> new Claimed(
+                            claim.id(),
+                            claim.token(),
+                            claim.message(),
+                            1,
+                            claim.deaths(),
+                            claim.handled(),
+                            claim.awaitingVersion()))),
+            SeededBug.of(
+                    "claim-not-checked",
+                    "whoever lost a claim still settles it",
+                    "H12",
+                    "reset",
+                    () -> DefectPatch.sql("unhandled_settle", "gone.claim <> token or ", "")
+                            .and(DefectPatch.sql(
+                                    "unhandled_settle", "u.id = settled and u.claim = token", "u.id = settled"))
+                            .and(lease(Duration.ofMillis(1)))
+                            .and(DefectPatch.store(store ->
+                                    store.inbox(method(Inbox.class, "add", (arguments, right) -> {
+                                        // The driver's own connection holds no write back, so the inbox answers.
+                                        right.call(
+                                                ((Connection) arguments[0]).unwrap(PGConnection.class), arguments[1]);
+                                        return true;
+                                    }))))),
+            SeededBug.of(
+                    "claim-lease-shorter",
+                    "a claim ends sooner than its holder believes",
+                    "H17",
+                    "",
+                    () -> lease(Duration.ofMillis(1))),
+            SeededBug.of(
+                    "blocked-looks-free",
+                    "a subject that waits for a retry looks free",
+                    "H27",
+                    "",
+                    () -> DefectPatch.store(store -> store.inbox(method(Inbox.class, "look", (arguments, right) -> {
+                        var changed = new ArrayList<DeduplicationResult>();
+                        for (var each : (List<?>) requireNonNull(right.call(arguments)))
+                            changed.add(
+                                    each == DeduplicationResult.BLOCKED
+                                            ? DeduplicationResult.UNSEEN
+                                            : (DeduplicationResult) each);
+                        return changed;
+                    })))),
+            SeededBug.of(
+                    "waiting-is-dropped",
+                    "what waits behind another is not kept",
+                    "H27",
+                    "",
+                    () -> DefectPatch.store(store ->
+                            store.messages(method(UnhandledMessages.class, "waitBehind", (arguments, right) -> true)))),
+            SeededBug.of(
+                    "lost-wake-up",
+                    "whoever waits for a subject is not told that it is free",
+                    "H27",
+                    "",
+                    () -> DefectPatch.sql(
+                            "unhandled_next",
+                            "first_state = 'BEHIND'",
+                            "false")), // the poll would repair a lost signal
+            SeededBug.of(
+                    "discard-releases-nothing",
+                    "a discard leaves its subject blocked",
+                    "H27",
+                    "",
+                    () -> DefectPatch.sql("unhandled_next", "f.blocks and f.state <> 'DISCARDED'", "f.blocks")
+                            // Otherwise this function would release the next message a little later.
+                            .and(DefectPatch.sql("unhandled_promote", "before.state <> 'DISCARDED' and ", ""))),
+            SeededBug.of(
+                    "dead-letter-dropped",
+                    "a dead letter is thrown away",
+                    "H7",
+                    "",
+                    () -> trigger("new.state = 'DEAD'")),
+            SeededBug.of(
+                    "replay-dropped",
+                    "a dead letter that is replayed is gone",
+                    "H28",
+                    "",
+                    () -> trigger("old.state = 'DEAD' and new.state = 'RETRY'")),
+            SeededBug.of(
+                    "settled-but-not-gone",
+                    "what took effect stays in retry",
+                    "H25",
+                    "",
+                    () -> DefectPatch.store(
+                            store -> store.returns(method(Returns.class, "settle", (arguments, right) -> true)))),
+            SeededBug.of(
+                    "dead-at-once",
+                    "the first failure is the last",
+                    "H6",
+                    "",
+                    () -> DefectPatch.store(store ->
+                            store.messages(method(UnhandledMessages.class, "store", (arguments, right) -> {
+                                var failure = (Failure) arguments[1];
+                                return right.call(
+                                        arguments[0],
+                                        new Failure(
+                                                failure.attempts(),
+                                                failure.reason(),
+                                                failure.detail(),
+                                                null,
+                                                null,
+                                                null));
+                            })))));
 
-    private final String what;
-    private final String hazard;
-    private final String faults;
-
-    UnhandledBug(String what, String hazard, String faults) {
-        this.what = what;
-        this.hazard = hazard;
-        this.faults = faults;
-    }
+    private UnhandledBug() {}
 
     /** Deletes the rows for which the condition becomes true. */
     private static DefectPatch trigger(String condition) {
@@ -198,20 +198,5 @@ enum UnhandledBug implements SeededBug {
                         "claim",
                         (arguments, right) -> right.call(arguments[0], arguments[1], arguments[2], shorter)))
                 .returns(method(Returns.class, "renew", (arguments, right) -> right.call(arguments[0], shorter))));
-    }
-
-    @Override
-    public String what() {
-        return what;
-    }
-
-    @Override
-    public String hazard() {
-        return hazard;
-    }
-
-    @Override
-    public List<String> faults() {
-        return Faults.words(faults);
     }
 }

@@ -20,9 +20,4 @@ public enum Trouble {
     public boolean isGivenUp() {
         return this == HOPELESS || this == KILLS;
     }
-
-    /** Returns whether an operator must act. */
-    public boolean needsPerson() {
-        return this == POISON || isGivenUp();
-    }
 }
