@@ -12,6 +12,11 @@
   <name>Tidings: Kafka servers</name>
   <description>Starts Kafka from Apache's jars for the tests, the torture and the demo. It is never released</description>
 
+  <properties>
+    <!-- A release builds it, because Maven resolves the dependencies of skipped tests too. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
