@@ -19,6 +19,7 @@ record Duplicate() implements Fault {
     public ActiveFault strike(World world, RandomGenerator random) throws Exception {
         var queue = world.targets().duplicated();
         int copies = world.queues().duplicate(queue, MOST);
-        return ActiveFault.passing(copies + " messages of " + queue.queue());
+        var target = copies + " messages of " + queue.queue();
+        return copies == 0 ? ActiveFault.missed(target) : ActiveFault.passing(target);
     }
 }

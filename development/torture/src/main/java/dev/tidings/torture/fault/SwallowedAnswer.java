@@ -43,7 +43,7 @@ record SwallowedAnswer(DroppableAnswer prey) implements Fault {
             line.spare();
             if (caught) return ActiveFault.passing(line.name());
         }
-        return ActiveFault.passing(lines.getLast().name() + " (there was none)");
+        return ActiveFault.missed(lines.getLast().name() + " (there was none)");
     }
 
     private List<FaultProxy> lines(World world, RandomGenerator random) {
