@@ -2,15 +2,15 @@
 # The verb `test`: selects tests by their tags, runs Maven and prints the essence of its log. Sourced by `tidings`.
 
 # A test of a group has the tag release-GROUP. The property tests.release in pom.xml names the same tags.
-readonly RELEASE_GROUPS='    versions     other versions of Spring Boot, PostgreSQL and the AMQP client; older releases of Tidings
+readonly RELEASE_GROUPS='    versions     other versions of Spring Boot, PostgreSQL, Kafka and the AMQP client; older releases of Tidings
     previous     the tests of the last release for the public API, the starter and the tool, on the current jars
     contracts    variants of the contracts: through PgBouncer, with few rights, on the embedded broker
-    examples     the projects in examples/, and the slow tests of the shop
+    examples     the projects in examples/, the programs of the manual, and the slow tests of the shop
     browser      the console in Chromium, and behind nginx
     prometheus   metrics and alerts on Prometheus
     planted      planted defects, which the tests must find
-    tools        tests of the test tools, the embedded servers, the launcher and the benchmarks
-    large        long runs, and slow cases of what the other tiers test'
+    tools        tests of the test rigs, the torture, the benchmarks, the embedded servers, the launcher and archives
+    large        long runs, further cases of what the other tiers guard, and slow tests of diagnostics'
 
 help_test() {
     cat <<EOF
@@ -18,7 +18,8 @@ Usage: ./tidings test [--faults | --release [GROUP]] [maven options]
 
 Runs the unit, contract and integration tests, and one end-to-end pass. ./tidings check runs formatter and linters.
 
-  --faults     instead: kills, crash matrices, the simulation, failover, upgrades, and a sample of each group below
+  --faults     instead: kills, crash matrices, the simulation, failover, upgrades, a short torture on each transport,
+               and a sample of each group below
   --release    instead: all other tests, or one group of them
 $RELEASE_GROUPS
 

@@ -38,6 +38,7 @@ class OldestKafkaTest {
     }
 
     @Nested
+    @Tag("sample")
     class WithKeys implements KeyedQueueContract {
         @Override
         public BrokerFixture fixture() {

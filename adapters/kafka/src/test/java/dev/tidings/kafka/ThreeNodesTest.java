@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("release-large")
+@Tag("faults")
 class ThreeNodesTest {
     @Test
     void a_topic_gets_three_replicas_although_a_node_restarts(@TempDir Path directory) {

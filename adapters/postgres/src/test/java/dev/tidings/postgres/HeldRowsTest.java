@@ -53,6 +53,7 @@ class HeldRowsTest {
     }
 
     @Test
+    @Tag("sample")
     void only_the_first_row_of_a_subject_is_tried() throws Exception {
         sendToNobody(SUBJECTS);
 
@@ -68,6 +69,7 @@ class HeldRowsTest {
     }
 
     @Test
+    @Tag("sample")
     void held_rows_leave_in_the_order_of_their_subject() throws Exception {
         sendToNobody(SUBJECTS);
 
@@ -93,6 +95,7 @@ class HeldRowsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_row_continues_after_its_predecessor_is_deleted() throws Exception {
         var sender = world.start(application -> application.types(Move.class));
         sender.inTransaction(tx -> {

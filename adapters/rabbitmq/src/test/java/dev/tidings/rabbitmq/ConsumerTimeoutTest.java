@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** RabbitMQ 4.3 would take back a part of the deliveries at a consumer timeout. Its argument prevents that. */
 @Tag("rabbitmq")
-@Tag("release-versions")
+@Tag("faults")
 class ConsumerTimeoutTest {
 
     private final RabbitNode node = RabbitNode.shared();

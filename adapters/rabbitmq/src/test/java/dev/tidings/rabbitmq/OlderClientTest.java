@@ -24,6 +24,7 @@ class OlderClientTest {
     /** The sizes are below and above the first limit of a frame, and above the agreed one. */
     @ParameterizedTest
     @ValueSource(ints = {2, 9_000, 1 << 20})
+    @Tag("sample")
     void a_message_passes_with_this_version_of_the_client(int bytes) throws Exception {
         var queue = Names.fresh().queue();
         try (var broker = PatientClient.builder(SharedBroker.started().uri()).build()) {
@@ -47,6 +48,7 @@ class OlderClientTest {
     }
 
     @Test
+    @Tag("sample")
     void a_connection_can_be_cut_with_this_version_of_the_client() throws Exception {
         var address = "amqp://127.0.0.1:" + SharedBroker.started().port() + "?connection_timeout=120000";
         var connection = new Connector(RabbitAddress.parse(address), "test", null).connect(() -> false);

@@ -57,7 +57,7 @@ class RabbitBrokerContractTest
     }
 
     @Test
-    @Tag("release-contracts")
+    @Tag("faults")
     @Override
     public void no_queue_looks_empty_while_the_broker_is_down() {
         BrokerContract.super.no_queue_looks_empty_while_the_broker_is_down();

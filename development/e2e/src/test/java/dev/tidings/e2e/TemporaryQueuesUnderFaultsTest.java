@@ -156,6 +156,7 @@ class TemporaryQueuesUnderFaultsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_request_outlives_the_instance_that_began_to_answer_it() throws Exception {
         var first = process("owner");
         var requester = start(PricingInstance.builder(rabbit.uri())).requester();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(
         value = {OS.LINUX, OS.MAC},
         disabledReason = "there is no head")
-@Tag("release-tools")
+@Tag("faults")
 class ClosedPipeTest {
 
     @ParameterizedTest

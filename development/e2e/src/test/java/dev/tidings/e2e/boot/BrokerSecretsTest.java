@@ -124,6 +124,7 @@ class BrokerSecretsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_certificate_logs_in_once_it_names_a_user() throws Exception {
         var current = new AtomicReference<>(authority.bundle("unknown").createSslContext());
         try (var broker =
@@ -183,6 +184,7 @@ class BrokerSecretsTest {
     }
 
     @Test
+    @Tag("sample")
     void the_host_name_is_checked_even_if_the_properties_turn_that_off() throws Exception {
         var properties = springRabbit("127.0.0.1", "steady", "s3cret@/#");
         properties.put("spring.rabbitmq.ssl.verify-hostname", "false");

@@ -46,7 +46,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.MapPropertySource;
 
 /** Spring applications on a Kafka with TLS, passwords and rights. */
-@Tag("release-contracts")
+@Tag("release-large")
 class KafkaSecurityTest {
     private static final Pattern TOPIC = Pattern.compile("the topic (\\S+) \\(partitions: (\\d+)(.*?)\\)");
     private static final Pattern SETTING = Pattern.compile("([a-z.]+)=([\\w-]+)");
@@ -167,6 +167,7 @@ class KafkaSecurityTest {
     }
 
     @Test
+    @Tag("sample")
     void a_wrong_password_of_the_trust_store_fails_the_start() throws Exception {
         assertThat(failureOf(withTrustStore("s3cret-of-old"))).contains("stranger.p12", "password was incorrect");
     }
@@ -181,6 +182,7 @@ class KafkaSecurityTest {
     }
 
     @Test
+    @Tag("sample")
     void a_wrong_password_fails_the_start() throws Exception {
         assertThat(failureOf(rootWith("spring.kafka.jaas.options.password", "s3cret-of-old")))
                 .contains("Invalid username or password", "localhost:" + kafka.port());
@@ -188,12 +190,14 @@ class KafkaSecurityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {" required password=my s3cret;", " s3cret;", " required password=\"s3cret\""})
+    @Tag("sample")
     void a_malformed_login_fails_the_start(String rest) throws Exception {
         assertThat(failureOf(rootWith("spring.kafka.properties.sasl.jaas.config", SecureKafka.MODULE + rest)))
                 .contains("sasl.jaas.config");
     }
 
     @Test
+    @Tag("sample")
     void a_certificate_of_an_unknown_authority_fails_the_start() throws Exception {
         var trusted = "file:" + kafka.authority().certificate("stranger");
 
@@ -202,6 +206,7 @@ class KafkaSecurityTest {
     }
 
     @Test
+    @Tag("sample")
     void a_certificate_for_another_host_fails_the_start() throws Exception {
         assertThat(failureOf(rootWith("spring.kafka.bootstrap-servers", "127.0.0.1:" + kafka.port())))
                 .contains("No subject alternative names");
@@ -235,6 +240,7 @@ class KafkaSecurityTest {
     }
 
     @Test
+    @Tag("sample")
     void a_forbidden_group_is_a_condition_until_the_grant_and_loses_nothing() throws Exception {
         kafka.grant("reader", AclOperation.READ, ResourceType.GROUP, "allowed");
         var queues = Set.of("allowed", "forbidden");

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each use has exactly the rights of the table in docs/guide/kafka.md. */
-@Tag("release-contracts")
+@Tag("release-large")
 class SmallestRightsTest {
 
     private final SecureKafka kafka = SecureKafka.shared();
@@ -109,6 +109,7 @@ class SmallestRightsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_backlog_survives_the_loss_and_the_gain_of_the_shared_topic() throws Exception {
         grantEvents("grower");
         var wide = ledger.start(brokerOf(SecureKafka.ROOT), ledger.on(name));

@@ -59,7 +59,7 @@ class AddedExchangeTest {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void a_version_without_the_type_keeps_equal_ids_of_both_exchanges() {
         start(after, orders, payments).close();
         var old = bank.start(bank.booking(queue, Bank.Paid.class));
@@ -95,7 +95,7 @@ class AddedExchangeTest {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void a_renamed_exchange_keeps_its_handler_and_its_ids() {
         var old = start(after, orders, payments);
         sendBare(orders, 1);
@@ -147,7 +147,7 @@ class AddedExchangeTest {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void a_message_of_a_renamed_exchange_waits_while_the_notes_are_unreadable() {
         start(before, orders).close();
         start(before, orders + ".v2");

@@ -232,7 +232,7 @@ class AdviceTest {
         }
 
         @Test
-        @Tag("release-large")
+        @Tag("faults")
         void dead_letters_that_were_read_are_deleted_and_a_later_one_stays() throws Exception {
             leaveBacklog(old);
             var letters = bank.queue("a") + ".dlq";
@@ -266,7 +266,7 @@ class AdviceTest {
         }
 
         @Test
-        @Tag("release-large")
+        @Tag("faults")
         void a_split_repeats_nothing_with_earliest() {
             split("earliest");
         }

@@ -156,7 +156,6 @@ class ChangedStartTest {
     }
 
     @Test
-    @Tag("release-large")
     void a_rollback_that_starts_without_its_database_takes_the_backlog_first() {
         bank.start(old.ordered()).close();
         var renamed =

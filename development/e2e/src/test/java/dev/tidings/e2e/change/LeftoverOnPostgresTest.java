@@ -2,7 +2,7 @@ package dev.tidings.e2e.change;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("release-large")
+@Tag("faults")
 class LeftoverOnPostgresTest extends LeftoverCases {
     LeftoverOnPostgresTest() {
         super(Transport.POSTGRES);

@@ -17,6 +17,7 @@ class LeftoverOnRabbitTest extends LeftoverCases {
 
     @Test
     @Tag("release-large")
+    @Tag("sample")
     void a_queue_that_is_too_busy_to_count_is_not_removed_as_empty() {
         var old = bank.on("a", Paid.class, Refunded.class);
         bank.start(old).close();

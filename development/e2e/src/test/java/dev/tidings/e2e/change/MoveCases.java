@@ -139,7 +139,7 @@ abstract class MoveCases {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void a_rollback_within_the_backlog_keeps_the_order() {
         leaveBacklog(old);
         bank.beforeBooking = (number, tx) -> {
@@ -158,7 +158,7 @@ abstract class MoveCases {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void a_type_that_a_rename_drops_is_reported_and_waits_for_a_rollback() {
         leaveBacklog(old);
 

@@ -58,7 +58,7 @@ class MoveOnRabbitTest extends MoveCases {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void a_former_queue_that_is_too_busy_to_count_is_not_taken_for_empty() {
         bank.start(bank.on("a", Paid.class, Refunded.class).ordered()).close();
         bank.publish(20);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Changes in which more differs than a queue's name: the program, its source, or the kind of handler. */
-@Tag("release-large")
+@Tag("faults")
 class WiderChangeTest {
     @RegisterExtension
     final Bank bank = new Bank(Transport.POSTGRES);

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Each service publishes both, with "old" or "new" as the id. The sources are in {@code src/test/resources/event-jar}.
  */
 @Tag("rabbitmq")
-@Tag("release-examples")
+@Tag("release-large")
 class EventJarTest {
 
     private static final Path WORK = Path.of("target", "event-jar").toAbsolutePath();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 42301}: if the removal of a row is not on disk yet, the row returns after a crash. Its relay must find it, although
  * it has already passed this position.
  */
-@Tag("release-large")
+@Tag("faults")
 class RemovalOutlivesACrashTest {
 
     private static final int EVENTS = 100;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shared topic is missing, so only the service's database has its bindings. */
-@Tag("release-large")
+@Tag("faults")
 class BindingsInTableTest {
 
     private final String servers = SharedKafka.servers();
@@ -48,7 +48,6 @@ class BindingsInTableTest {
     }
 
     @Test
-    @Tag("sample")
     void an_old_instance_skips_no_record_of_a_newly_bound_type() {
         var old = ledger.start(service(false).subscribe(opened()));
         old.publisher().publish(new Opened(100));
@@ -65,7 +64,6 @@ class BindingsInTableTest {
     }
 
     @Test
-    @Tag("sample")
     void a_database_that_returns_without_a_binding_costs_no_record() {
         var publisher = ledger.start(service(false)).publisher();
         ledger.start(service(false).subscribe(opened()));
@@ -82,7 +80,6 @@ class BindingsInTableTest {
     }
 
     @Test
-    @Tag("sample")
     void a_backlog_stays_in_order_if_only_the_lost_topic_knew_the_former_number_of_partitions() throws Exception {
         ledger.start(service(true).subscribe(opened())).close();
         admin.createPartitions(Map.of(name, NewPartitions.increaseTo(5)));

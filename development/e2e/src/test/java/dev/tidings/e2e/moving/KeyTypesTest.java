@@ -73,7 +73,6 @@ class KeyTypesTest {
     }
 
     @Test
-    @Tag("release-large")
     void a_backlog_stays_in_order_when_the_keys_become_numbers() {
         var subscription = topic.subscription().ordered().on(Order.class, topic.handler());
         topic.read(subscription).close();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each way to migrate, and each mix of them, leads to the tables of a new installation. */
-@Tag("release-versions")
+@Tag("faults")
 class MigrationWaysTest {
 
     /** Describes the schema, without comments, the order of columns, the inbox's days, and what Flyway adds. */

@@ -86,11 +86,13 @@ class SourceUpgradeTest {
     }
 
     @Test
+    @Tag("sample")
     void every_public_type_and_renamed_method_is_found(@TempDir Path classes) throws IOException {
         Tools.compile(Tools.files(JAVA.resolve("sample"), ".java"), Tools.CLASS_PATH, classes);
     }
 
     @Test
+    @Tag("sample")
     void other_things_that_are_named_tidings_stay() {
         assertThat(JAVA.resolve("sample/Calls.java"))
                 .content(UTF_8)
@@ -103,6 +105,7 @@ class SourceUpgradeTest {
     }
 
     @Test
+    @Tag("sample")
     void settings_and_build_files_change_only_where_they_must_and_only_once() throws IOException {
         for (var sample : Tools.files(SAMPLES, "")) {
             if (sample.toString().endsWith(".java")) continue;
@@ -114,6 +117,7 @@ class SourceUpgradeTest {
     }
 
     @Test
+    @Tag("sample")
     void line_ends_byte_order_marks_and_encodings_stay() {
         assertThat(JAVA.resolve("sample/Windows.java"))
                 .hasBinaryContent(after(WINDOWS_JAVA).getBytes(UTF_8));

@@ -7,10 +7,13 @@ import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
 import dev.tidings.torture.fault.Faults;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("release-tools")
+@Tag("sample")
 class SeededBugsTest {
 
     static Iterable<SeededBug> all() {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.torture.ledger.Violation;
 import dev.tidings.torture.ledger.Violation.Check;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Events 0 and 8 have one account and one ordered queue. The queue of 2 and 16 has no order. */
+@Tag("release-tools")
 class ChangeJudgeTest {
 
     private static final Version FIRST = Version.first("shop", false);

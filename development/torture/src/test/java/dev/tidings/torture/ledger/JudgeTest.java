@@ -12,9 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The judge finds each kind of violation in wrong tables, and none in correct ones. */
+@Tag("release-tools")
+@Tag("sample")
 class JudgeTest {
 
     private static final long MONEY = 1_000;

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release-tools")
 class FaultProxyTest {
 
     private static final byte[] COMMITTED = {'C', 0, 0, 0, 11, 'C', 'O', 'M', 'M', 'I', 'T', 0};
@@ -25,7 +26,6 @@ class FaultProxyTest {
 
     @Test
     @Tag("rabbitmq")
-    @Tag("release-tools")
     void a_swallowed_confirm_does_not_arrive() throws Exception {
         try (var proxy = new FaultProxy("test", RabbitNode.shared().port(), Protocol.AMQP)) {
             var factory = new ConnectionFactory();

@@ -14,9 +14,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The auditor finds every possible error in two orders: one confirmed, one cancelled after its charge. */
+@Tag("release-tools")
 class AuditorTest {
 
     private static final String GOOD = "order-a";

@@ -89,6 +89,7 @@ class RabbitFindingsTest {
     }
 
     @Test
+    @Tag("sample")
     void a_refused_password_is_reported_without_the_password() {
         var outcome = operator()
                 .with("TIDINGS_BROKER_URI", "amqp://guest:geheim@127.0.0.1:" + node.port())

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The offsets of groups whose bindings move. */
-@Tag("release-large")
+@Tag("faults")
 class RebindTest {
     private final Names old = Names.fresh();
     private final Names heir = new Names(old.exchange(), old.key(), old.queue() + ".heir");

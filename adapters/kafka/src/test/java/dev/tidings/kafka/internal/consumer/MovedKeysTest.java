@@ -94,7 +94,6 @@ class MovedKeysTest {
     }
 
     @Test
-    @Tag("release-large")
     void the_backlog_of_another_program_stays_in_order_on_two_instances() {
         start().close();
         sendForeign(0, 50);
@@ -121,7 +120,6 @@ class MovedKeysTest {
     }
 
     @Test
-    @Tag("release-large")
     void a_backlog_stays_in_order_across_two_growths() {
         sendForeign(0, 1);
         publish(start(), 1, 5);

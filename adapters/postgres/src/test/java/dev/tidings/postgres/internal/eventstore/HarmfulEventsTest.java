@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Events that could block a projection, with the real driver and server (H47). */
-@Tag("release-large")
+@Tag("faults")
 class HarmfulEventsTest extends ThreeMoves {
 
     /** An append refuses so much data, but an import with SQL does not. */

@@ -46,6 +46,7 @@ class CircuitBreakerTest {
     private final AtomicBoolean down = new AtomicBoolean(true);
 
     @Test
+    @Tag("sample")
     void messages_wait_without_attempts_while_the_breaker_is_open() {
         var patient = Backoff.fixed(Duration.ofHours(1)).attempts(2);
         var tidings = start(Subscription.of(QUEUE).retry(patient), this::call);
@@ -127,6 +128,7 @@ class CircuitBreakerTest {
     }
 
     @Test
+    @Tag("sample")
     void a_failed_probe_does_not_make_a_dead_letter() {
         var hasty = Resilience4jBreaker.of(
                 "mail", SETTINGS.window(1, 1).open(Duration.ofMillis(20)).probes(1));
@@ -181,6 +183,7 @@ class CircuitBreakerTest {
     }
 
     @Test
+    @Tag("sample")
     void a_close_returns_messages_that_wait_for_the_breaker() throws Exception {
         var tidings = start(Subscription.of(QUEUE).retry(Backoff.fixed(Duration.ofHours(1))), this::call);
         for (int number = 0; number < 50; number++) publish(tidings, number);

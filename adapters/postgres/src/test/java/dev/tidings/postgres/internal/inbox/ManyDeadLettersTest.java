@@ -118,6 +118,7 @@ class ManyDeadLettersTest {
     }
 
     @Test
+    @Tag("sample")
     void a_discard_ignores_letters_that_failed_after_its_start() throws Exception {
         var age = Duration.ofMillis(
                 world.count("select (extract(epoch from clock_timestamp() - last_failure) * 1000)::bigint"

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retries of a parked stream that meet a further failure. */
-@Tag("release-large")
+@Tag("faults")
 class ParkedRetryTest {
     private static final StreamId PIANO = StreamId.of("thing", "piano");
     private static final String EFFECTS = "select id from {schema}.effect order by at";

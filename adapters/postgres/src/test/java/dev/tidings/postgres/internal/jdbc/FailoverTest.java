@@ -103,7 +103,6 @@ public class FailoverTest {
     }
 
     @Test
-    @Tag("release-large")
     void a_projection_continues_with_the_events_of_a_promoted_standby() throws Exception {
         try (var mover = Mover.projecting(servers.pool(TO_PRIMARY))) {
             mover.append(1, 3);
@@ -136,7 +135,6 @@ public class FailoverTest {
     }
 
     @Test
-    @Tag("release-large")
     void a_running_service_follows_a_move_that_copies_no_sequences() throws Exception {
         try (var mover = Mover.projecting(servers.pool(TO_PRIMARY))) {
             mover.append(1, 50);

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's PgBouncer in transaction mode, with a database whose default isolation level is SERIALIZABLE. */
-@Tag("release-contracts")
+@Tag("faults")
 class TransactionPoolingTest {
 
     private static final String DATABASE = "pooled";

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the guide's advice on how to repeat a publish, a transaction and a handler. */
-@Tag("release-examples")
+@Tag("faults")
 class RepeatedPublishTest {
 
     private static final String QUEUE = "moves.queue";

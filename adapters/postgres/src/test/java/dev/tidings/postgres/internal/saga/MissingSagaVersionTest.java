@@ -64,7 +64,7 @@ class MissingSagaVersionTest {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void an_event_that_the_returned_version_cannot_read_holds_up_no_other_and_can_be_replayed() throws Exception {
         var isBroken = new AtomicBoolean(true);
         var first = keyedBy(1, Approved::order);
@@ -89,7 +89,7 @@ class MissingSagaVersionTest {
     }
 
     @Test
-    @Tag("release-large")
+    @Tag("faults")
     void an_earlier_version_that_was_removed_during_a_rollout_loses_no_event() throws Exception {
         var first = keyedBy(1, Approved::by);
         var second = keyedBy(2, Approved::order);

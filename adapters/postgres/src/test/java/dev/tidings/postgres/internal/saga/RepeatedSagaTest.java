@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the documentation's advice on how to repeat the start, a command or a reply of a saga. */
-@Tag("release-examples")
+@Tag("faults")
 class RepeatedSagaTest {
 
     private static final Placed PLACED = new Placed("o1", 1, false);

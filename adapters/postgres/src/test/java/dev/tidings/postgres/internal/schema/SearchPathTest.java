@@ -37,6 +37,7 @@ class SearchPathTest {
     /** A function in another schema could take the place of a built-in one. */
     @ParameterizedTest
     @ValueSource(strings = {"public", "", " "})
+    @Tag("sample")
     void new_functions_search_only_their_schema(String path) throws SQLException {
         migrateWith(path);
 
@@ -79,6 +80,7 @@ class SearchPathTest {
     }
 
     @Test
+    @Tag("sample")
     void a_renamed_schema_is_refused_even_if_its_new_name_is_on_the_path() throws SQLException {
         installFormat2(", {schema}_app");
         world.execute("alter schema {schema} rename to {schema}_app");
@@ -94,6 +96,7 @@ class SearchPathTest {
     }
 
     @Test
+    @Tag("sample")
     void a_role_that_may_not_use_the_schema_creates_no_tables_in_the_next_one() throws SQLException {
         try (var connection = world.dataSource().getConnection();
                 var statement = connection.createStatement()) {

@@ -3,8 +3,10 @@ package dev.tidings.testkit.internal.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release-tools")
 class WatchdogTest {
 
     @Test

@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Simulated waits and deaths behave like real ones. */
+@Tag("release-tools")
 class SimulatedProcessTest {
 
     private final Simulation world = new Simulation(1);

@@ -90,7 +90,6 @@ class ConsoleSecurityTest {
     }
 
     @Test
-    @Tag("release-large")
     void a_form_passes_the_csrf_filter_with_all_its_letters() throws Exception {
         var operator = new WebUser();
         var login = operator.form(defaults.resolve("../login"), "/login");
@@ -136,7 +135,6 @@ class ConsoleSecurityTest {
     }
 
     @Test
-    @Tag("release-large")
     void a_script_needs_only_its_login_where_the_csrf_filter_leaves_it_alone() throws Exception {
         var count = "{\"service\": \"tidings\", \"verb\": \"replay\", \"queue\": \"any.queue\"}";
 

@@ -64,6 +64,7 @@ class InitSqlTest {
     }
 
     @Test
+    @Tag("sample")
     void the_role_does_not_stay_in_the_pool() {
         application()
                 .run(context -> assertThat(context.getBean(JdbcClient.class)

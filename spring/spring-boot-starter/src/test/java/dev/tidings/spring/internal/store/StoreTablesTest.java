@@ -126,6 +126,7 @@ class StoreTablesTest {
     }
 
     @Test
+    @Tag("sample")
     void dropped_tables_are_reported_as_dropped() {
         application().run(context -> assertThat(context).hasNotFailed());
         database.run("drop table tidings.scheduled cascade");

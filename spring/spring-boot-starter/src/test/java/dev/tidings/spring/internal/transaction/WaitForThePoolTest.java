@@ -101,6 +101,7 @@ class WaitForThePoolTest {
 
     /** No connection was aborted, so only the clock keeps this handler from its commit. */
     @Test
+    @Tag("sample")
     void a_handler_whose_first_statement_comes_after_its_timeout_commits_nothing_and_keeps_no_connection() {
         var hasEnded = new AtomicBoolean();
 

@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Two test classes with different contexts on one database, run as JUnit runs them. */
-@Tag("release-tools")
+@Tag("faults")
 class CachedContextsTest {
 
     static class Case {

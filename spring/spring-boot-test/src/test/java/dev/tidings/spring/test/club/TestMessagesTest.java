@@ -50,7 +50,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 
 @SpringBootTest
 @AutoConfigureTidings
-@Tag("release-tools")
+@Tag("faults")
 class TestMessagesTest {
 
     /** The same in all tests, so that a leftover of one would disturb the next. */
