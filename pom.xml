@@ -89,7 +89,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
     <jacoco.version>0.8.15</jacoco.version>
-    <!-- Generated code is excluded by its path too, because JMH does not mark it. -->
+    <!-- Generated code is excluded by its path too, because a generator may not mark it. -->
     <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</compiler.checks>
 
     <!-- `./tidings test` selects a tier: see CONTRIBUTING.md. Maven alone runs the first, with RabbitMQ if -Prabbitmq is

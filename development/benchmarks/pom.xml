@@ -10,7 +10,7 @@
 
   <artifactId>tidings-benchmarks</artifactId>
   <name>Tidings: benchmarks</name>
-  <description>How fast it is, beside the bare client, RabbitMQ's PerfTest and Spring AMQP</description>
+  <description>How fast it is, beside other libraries and hand-written code</description>
 
   <properties>
     <!-- Each contender starts its own processes, while the tests of e2e run. -->
@@ -18,16 +18,10 @@
     <axon.version>4.13.0</axon.version>
     <byte-buddy.version>1.18.3</byte-buddy.version>
     <db-scheduler.version>16.7.1</db-scheduler.version>
-    <dbos.version>1.1.0-m6</dbos.version>
     <eventuate-tram-sagas.version>0.25.0.RELEASE</eventuate-tram-sagas.version>
     <eventuate-tram.version>0.36.0.RELEASE</eventuate-tram.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson-2.version>2.22.0</jackson-2.version>
-    <jmh.version>1.37</jmh.version>
-    <namastack-outbox.version>1.6.0</namastack-outbox.version>
-    <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
-    <pekko.version>1.1.3</pekko.version>
-    <perf-test.version>2.22.1</perf-test.version>
     <spring-amqp.version>4.1.3</spring-amqp.version>
     <spring-framework.version>7.0.11</spring-framework.version>
     <spring-modulith-kafka.version>2.0.3</spring-modulith-kafka.version>
@@ -39,7 +33,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Namastack Outbox brings an older Spring Boot and Spring JDBC. Boot's complete list would change logback, too. -->
+      <!-- All contenders run on the same Spring Boot and Spring JDBC. -->
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot</artifactId>
@@ -194,11 +188,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
-    </dependency>
 
     <!-- The contenders. -->
     <dependency>
@@ -259,15 +248,10 @@
       <artifactId>tidings-spring-boot-starter</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.rabbitmq</groupId>
-      <artifactId>perf-test</artifactId>
-      <version>${perf-test.version}</version>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <version>1.5.38</version>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.namastack</groupId>
-      <artifactId>namastack-outbox-starter-jdbc</artifactId>
-      <version>${namastack-outbox.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -294,21 +278,6 @@
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jsr310</artifactId>
       <version>${jackson-2.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-jdbc_2.13</artifactId>
-      <version>${pekko-persistence-jdbc.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-typed_2.13</artifactId>
-      <version>${pekko.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.dbos</groupId>
-      <artifactId>transact</artifactId>
-      <version>${dbos.version}</version>
     </dependency>
     <dependency>
       <groupId>io.eventuate.tram.sagas</groupId>
@@ -421,18 +390,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

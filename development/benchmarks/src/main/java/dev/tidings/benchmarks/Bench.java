@@ -1,8 +1,6 @@
 package dev.tidings.benchmarks;
 
 import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.pieces.Pieces;
-import dev.tidings.benchmarks.report.GoalPlot;
 import dev.tidings.benchmarks.report.GoalTable;
 import dev.tidings.benchmarks.report.Machine;
 import dev.tidings.benchmarks.report.RatioPlot;
@@ -39,10 +37,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "tidings bench",
         description = {
-            "Measures Tidings beside the bare client, PerfTest, Spring AMQP and pgbench (install it first), on a private"
+            "Measures Tidings beside other libraries, hand-written code and pgbench (install it first), on a private"
                     + " RabbitMQ node and, if a scenario needs one, a private PostgreSQL. Prints a table for each scenario:"
                     + " rates, ratios to a baseline, latencies, and the cost of a message.",
-            "Run nothing else meanwhile; startup stops if another demo runs here. If rabbitmq-server is missing and this"
+            "Run nothing else meanwhile. If rabbitmq-server is missing and this"
                     + " user may install packages, installs Debian's. The scenarios kafka-* need no RabbitMQ:"
                     + " they download Kafka and start a private node.%n"
         },
@@ -72,7 +70,7 @@ public final class Bench implements Callable<Integer> {
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "Draws the ratios to the baselines, the goals, or the progress of drain, as SVG.")
+            description = "Draws the ratios to the baselines, or the progress of drain, as SVG.")
     private @Nullable Path plot;
 
     private Bench(Scenarios scenarios) {
@@ -100,18 +98,18 @@ public final class Bench implements Callable<Integer> {
     public Integer call() throws Exception {
         var chosen = chosen();
         for (var scenario : chosen) plan(scenario);
-        boolean pieces = names.contains(Scenarios.PIECES);
-        requireSense(chosen, pieces);
+        if (plot != null && chosen.size() > 1 && chosen.stream().anyMatch(Drain.class::isInstance))
+            throw wrong("--plot draws one picture: run drain alone.");
         var targets = Stream.of(json, plot)
                 .flatMap(Stream::ofNullable)
                 .map(Target::new)
                 .toList();
         for (var target : targets) require(target);
+        Scenarios.notices(names).forEach(err()::println);
         boolean complete = true;
         var outcomes = new ArrayList<ScenarioResult>();
         for (var scenario : chosen) complete &= run(scenario, plan(scenario), outcomes);
         if (!outcomes.isEmpty()) report(outcomes, goals(chosen, outcomes));
-        if (pieces) out().println(Pieces.run());
         return complete ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
@@ -129,14 +127,6 @@ public final class Bench implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }
-    }
-
-    private void requireSense(List<Scenario> chosen, boolean pieces) {
-        if (plot != null && chosen.size() > 1 && chosen.stream().anyMatch(Drain.class::isInstance))
-            throw wrong("--plot draws one picture: run drain alone.");
-        if (!chosen.isEmpty()) return;
-        if (!pieces) throw wrong("Name a scenario.");
-        if (json != null || plot != null) throw wrong("--json and --plot do not work with pieces.");
     }
 
     private void require(Target target) {
@@ -180,10 +170,6 @@ public final class Bench implements Callable<Integer> {
         out().println(report.environment().text());
         if (json != null) new Target(json).write(report.json());
         if (plot == null) return;
-        if (!goals.isEmpty()) {
-            new Target(plot).write(new GoalPlot(goals, options.conditions()).svg());
-            return;
-        }
         var timelines = outcomes.stream()
                 .flatMap(outcome -> outcome.timelines().stream())
                 .toList();
@@ -191,7 +177,7 @@ public final class Bench implements Callable<Integer> {
             new Target(plot).write(new TimelinePlot(timelines).svg());
             return;
         }
-        var picture = new RatioPlot(outcomes);
+        var picture = new RatioPlot(outcomes, options.conditions());
         if (picture.isEmpty()) err().println("Nothing to plot: none of these scenarios has a baseline.");
         else new Target(plot).write(picture.svg());
     }

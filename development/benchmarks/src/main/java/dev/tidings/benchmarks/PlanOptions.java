@@ -22,16 +22,14 @@ final class PlanOptions {
 
     @Option(
             names = "--goals",
-            description = "Ends with one table of the goals, and measures only what that table shows. Without names,"
-                    + " runs all scenarios that have a goal.")
+            description = "Ends with one table of the main ratios. Without names, runs all scenarios of that table.")
     private boolean goals;
 
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Time for one contender in one round; default 5. It is 10 for outbox, once, retry,"
-                    + " half-fails, saga and outbox-latency, 3 for event-cases, size and waiting-sagas,"
-                    + " 20 for postgres-idle, 50 for console and 60 for bystanders. With --goals, it is 3.")
+            description = "Time for one contender in one round; default 5. It is 10 for outbox, once and saga,"
+                    + " 3 for size and waiting-sagas, 20 for postgres-idle and 50 for console. With --goals, it is 3.")
     private @Nullable Double seconds;
 
     @Option(
@@ -45,7 +43,7 @@ final class PlanOptions {
             names = "--backlog",
             paramLabel = "N",
             defaultValue = "" + BenchPlan.USUAL_BACKLOG,
-            description = "Waiting messages in backlog, postgres-backlog, kafka-backlog and drain, and open sagas in"
+            description = "Waiting messages in postgres-backlog, kafka-backlog and drain, and open sagas in"
                     + " size and waiting-sagas; default ${DEFAULT-VALUE}.")
     private int backlog;
 
@@ -53,8 +51,7 @@ final class PlanOptions {
             names = "--held",
             paramLabel = "N",
             defaultValue = "" + BenchPlan.USUAL_HELD_SECONDS,
-            description = "Seconds for which held-snapshot and postgres-held hold a transaction;"
-                    + " default ${DEFAULT-VALUE}.")
+            description = "Seconds for which postgres-held holds a transaction; default ${DEFAULT-VALUE}.")
     private double heldSeconds;
 
     @Option(
@@ -75,7 +72,7 @@ final class PlanOptions {
             names = "--previous",
             paramLabel = "DIR",
             description = "A built checkout of an earlier release. It joins the scenarios publish, consume, outbox,"
-                    + " once, commit-to-effect, saga, events and startup, with tables of its own.")
+                    + " once, commit-to-effect, saga and events, with tables of its own.")
     private @Nullable Path previous;
 
     @Option(
@@ -119,8 +116,7 @@ final class PlanOptions {
                     previous,
                     rows,
                     BenchPlan.USUAL_MOST_WARM_UP,
-                    delay(),
-                    goals);
+                    delay());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--" + e.getMessage(), e);
         }

@@ -1,44 +1,30 @@
 package dev.tidings.benchmarks;
 
-import dev.tidings.benchmarks.scenario.Backlog;
-import dev.tidings.benchmarks.scenario.Both;
-import dev.tidings.benchmarks.scenario.Bystanders;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.ConsoleCost;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
 import dev.tidings.benchmarks.scenario.EventAppends;
-import dev.tidings.benchmarks.scenario.EventCases;
-import dev.tidings.benchmarks.scenario.EventGrowth;
-import dev.tidings.benchmarks.scenario.EventHandling;
-import dev.tidings.benchmarks.scenario.HalfFails;
-import dev.tidings.benchmarks.scenario.HeldSnapshot;
 import dev.tidings.benchmarks.scenario.KafkaBacklog;
 import dev.tidings.benchmarks.scenario.KafkaConsume;
 import dev.tidings.benchmarks.scenario.KafkaEffect;
 import dev.tidings.benchmarks.scenario.KafkaWaiting;
-import dev.tidings.benchmarks.scenario.Latency;
 import dev.tidings.benchmarks.scenario.MonitoringCost;
 import dev.tidings.benchmarks.scenario.Once;
-import dev.tidings.benchmarks.scenario.OutboxLatency;
 import dev.tidings.benchmarks.scenario.OutboxRate;
 import dev.tidings.benchmarks.scenario.PostgresBacklog;
 import dev.tidings.benchmarks.scenario.PostgresEffect;
 import dev.tidings.benchmarks.scenario.PostgresHeld;
 import dev.tidings.benchmarks.scenario.PostgresIdle;
 import dev.tidings.benchmarks.scenario.Publish;
-import dev.tidings.benchmarks.scenario.Retry;
 import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Scenario;
 import dev.tidings.benchmarks.scenario.Size;
-import dev.tidings.benchmarks.scenario.SlowSagas;
-import dev.tidings.benchmarks.scenario.Startup;
-import dev.tidings.benchmarks.scenario.Waiting;
-import dev.tidings.benchmarks.scenario.WaitingOnce;
 import dev.tidings.benchmarks.scenario.WaitingSagas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,31 +32,36 @@ import java.util.stream.Stream;
 /** The scenarios of the command line. */
 record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
 
-    static final String PIECES = "pieces";
+    /** Names that earlier releases had, each with its nearest successor. */
+    private static final Map<String, String> RETIRED = Map.ofEntries(
+            Map.entry("pieces", "publish"),
+            Map.entry("both", "consume"),
+            Map.entry("waiting", "consume"),
+            Map.entry("latency", "commit-to-effect"),
+            Map.entry("outbox-latency", "commit-to-effect"),
+            Map.entry("bystanders", "commit-to-effect"),
+            Map.entry("retry", "once"),
+            Map.entry("half-fails", "once"),
+            Map.entry("waiting-once", "once"),
+            Map.entry("event-cases", "events"),
+            Map.entry("event-handling", "events"),
+            Map.entry("event-growth", "events"),
+            Map.entry("slow-sagas", "saga"),
+            Map.entry("backlog", "drain"),
+            Map.entry("held-snapshot", "postgres-held"),
+            Map.entry("startup", "size"));
 
     /** The scenarios that run by default. */
-    static final List<Scenario> USUAL = List.of(new Publish(), new Consume(), new Both(), new Latency(), new Waiting());
+    static final List<Scenario> USUAL = List.of(new Publish(), new Consume());
 
     static final List<Scenario> ON_REQUEST = List.of(
-            new Startup(),
             new CommitToEffect(),
             new OutboxRate(),
             new Once(),
             new MonitoringCost(),
             new EventAppends(),
-            new EventCases(),
-            new EventHandling(),
-            new EventGrowth(),
-            new Retry(),
-            new HalfFails(),
             new SagaTime(),
-            new SlowSagas(),
-            new WaitingOnce(),
-            new OutboxLatency(),
-            new Backlog(),
             new Drain(),
-            new HeldSnapshot(),
-            new Bystanders(),
             new Size(),
             new WaitingSagas(),
             new PostgresEffect(),
@@ -92,12 +83,22 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
     List<Scenario> named(List<String> names) {
         if (names.isEmpty()) return usual;
         Set<String> known = all().map(Scenario::name).collect(Collectors.toCollection(LinkedHashSet::new));
-        known.add(PIECES);
-        for (var name : names)
+        var current =
+                names.stream().map(name -> RETIRED.getOrDefault(name, name)).toList();
+        for (var name : current)
             if (!known.contains(name))
                 throw new IllegalArgumentException(
                         "Unknown scenario " + name + ". Choose from: " + String.join(", ", known) + ".");
-        return all().filter(scenario -> names.contains(scenario.name())).toList();
+        return all().filter(scenario -> current.contains(scenario.name())).toList();
+    }
+
+    /** Returns a line for each retired scenario among these names. */
+    static List<String> notices(List<String> names) {
+        return names.stream()
+                .distinct()
+                .filter(RETIRED::containsKey)
+                .map(name -> "The scenario " + name + " is retired; " + RETIRED.get(name) + " runs instead.")
+                .toList();
     }
 
     List<Scenario> withGoals() {
@@ -114,9 +115,8 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
         lines.add("");
         lines.add("Scenarios that run by default:");
         for (var scenario : usual) lines.add(line(scenario.name(), scenario.description()));
-        lines.add("Scenarios that run only if named (after startup, with PostgreSQL):");
+        lines.add("Scenarios that run only if named:");
         for (var scenario : onRequest) lines.add(line(scenario.name(), scenario.description()));
-        lines.add(line(PIECES, "cost of each step without a network, measured by JMH"));
         return lines.toArray(String[]::new);
     }
 

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
-import dev.tidings.benchmarks.scenario.Backlog;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.ConsoleCost;
 import dev.tidings.benchmarks.scenario.EventAppends;
-import dev.tidings.benchmarks.scenario.HeldSnapshot;
 import dev.tidings.benchmarks.scenario.Once;
-import dev.tidings.benchmarks.scenario.OutboxLatency;
 import dev.tidings.benchmarks.scenario.OutboxRate;
 import dev.tidings.benchmarks.scenario.PostgresBacklog;
 import dev.tidings.benchmarks.scenario.PostgresEffect;
@@ -20,8 +17,6 @@ import dev.tidings.benchmarks.scenario.PostgresHeld;
 import dev.tidings.benchmarks.scenario.PostgresIdle;
 import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Size;
-import dev.tidings.benchmarks.scenario.SlowSagas;
-import dev.tidings.benchmarks.scenario.WaitingOnce;
 import dev.tidings.benchmarks.scenario.WaitingSagas;
 import java.time.Duration;
 import java.util.List;
@@ -37,21 +32,12 @@ class ShortDatabaseRunTest {
 
     private static final BenchPlan SHORT = ShortRuns.of(1);
 
-    /** One of the libraries polls every two seconds. */
-    private static final double LONGER_THAN_A_POLL = 2;
-
     @Test
     void rows_of_all_outboxes_go() throws Exception {
-        var outcome = only(new OutboxRate().run(ShortRuns.of(LONGER_THAN_A_POLL)));
+        var outcome = only(new OutboxRate().run(SHORT));
 
         assertThat(outcome.explanation()).contains("fsync=on", "synchronous_commit=on", "takes");
-        assertThat(contenders(outcome))
-                .containsExactly(
-                        "Tidings",
-                        "bare outbox",
-                        "Namastack Outbox",
-                        "Namastack Outbox, defaults",
-                        "Transaction Outbox");
+        assertThat(contenders(outcome)).containsExactly("Tidings", "bare outbox", "Transaction Outbox");
         assertThat(rounds(outcome))
                 .allSatisfy(round -> assertThat(round.messages()).isPositive());
     }
@@ -74,17 +60,12 @@ class ShortDatabaseRunTest {
     }
 
     @Test
-    void all_event_stores_append_and_read() throws Exception {
+    void all_event_stores_append() throws Exception {
         var outcomes = new EventAppends().run(ShortRuns.of(0.5));
 
-        assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
+        assertThat(outcomes).hasSize(1).allSatisfy(outcome -> {
             assertThat(contenders(outcome))
-                    .containsExactly(
-                            "bare rows",
-                            "Tidings",
-                            "Axon Framework 4",
-                            "Pekko Persistence JDBC",
-                            "Tidings, own transaction");
+                    .containsExactly("bare rows", "Tidings", "Axon Framework 4", "Tidings, own transaction");
             assertThat(rounds(outcome))
                     .allSatisfy(round -> assertThat(round.messages()).isPositive());
         });
@@ -111,53 +92,9 @@ class ShortDatabaseRunTest {
         var outcome = only(new SagaTime().run(SHORT));
 
         assertThat(outcome.compared()).isEqualTo(ScenarioResult.Compared.TIME);
-        assertThat(contenders(outcome)).containsExactly("saga", "by hand", "Eventuate, no broker", "DBOS, no broker");
+        assertThat(contenders(outcome)).containsExactly("saga", "by hand", "Eventuate, no broker");
         assertThat(rounds(outcome))
                 .allSatisfy(round -> assertThat(round.messages()).isPositive());
-    }
-
-    @Test
-    void slow_sagas_end_and_timeouts_fire_meanwhile() throws Exception {
-        var outcome = only(new SlowSagas(20).run(new BenchPlan(1.2, 1)));
-
-        assertThat(rounds(outcome)).singleElement().satisfies(round -> {
-            assertThat(round.messages()).isEqualTo(20);
-            assertThat(round.maxNanos()).isPositive();
-        });
-        assertThat(outcome.series().getFirst().settings()).contains("timer transactions for each saga");
-    }
-
-    @Test
-    void ten_thousand_handlers_wait_with_ten_connections() throws Exception {
-        var outcome = only(new WaitingOnce().run(SHORT));
-
-        assertThat(rounds(outcome)).extracting(Measurement::messages).containsExactly(10_000L);
-    }
-
-    @Test
-    void slow_transactions_reach_their_handlers() throws Exception {
-        var outcome = only(new OutboxLatency().run(ShortRuns.of(2)));
-
-        assertThat(rounds(outcome)).singleElement().satisfies(round -> {
-            assertThat(round.messages()).isEqualTo(1_000);
-            assertThat(round.p999Nanos()).isBetween(round.p99Nanos(), round.maxNanos());
-        });
-    }
-
-    @Test
-    void backlogs_drain() throws Exception {
-        var outcome = only(new Backlog().run(SHORT));
-
-        assertThat(rounds(outcome)).extracting(Measurement::messages).containsExactly(10_000L, 20_000L);
-    }
-
-    @Test
-    void bursts_go_while_a_transaction_is_held_open() throws Exception {
-        var outcome = only(new HeldSnapshot().run(SHORT));
-
-        assertThat(rounds(outcome)).extracting(Measurement::messages).containsExactly(10_000L, 10_000L, 10_000L);
-        assertThat(rounds(outcome))
-                .allSatisfy(round -> assertThat(round.p50Nanos()).isPositive());
     }
 
     /** The scenario fails if a page lacks its data, or if the console ends. */

@@ -2,11 +2,9 @@ package dev.tidings.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.Series;
-import dev.tidings.benchmarks.scenario.BenchPlan;
-import dev.tidings.benchmarks.scenario.Both;
-import dev.tidings.benchmarks.scenario.Waiting;
+import dev.tidings.benchmarks.scenario.Consume;
+import dev.tidings.benchmarks.scenario.Publish;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,26 +17,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ShortRunTest {
 
     @Test
-    void every_contender_passes_messages_between_two_processes() throws Exception {
-        var outcomes = new Both().run(ShortRuns.of(0.5));
+    void every_contender_publishes_and_consumes() throws Exception {
+        var outcomes = List.of(
+                new Publish().run(ShortRuns.of(0.5)).getFirst(),
+                new Consume().run(ShortRuns.of(0.5)).getFirst());
 
-        assertThat(outcomes).singleElement().satisfies(outcome -> {
-            assertThat(outcome.baseline()).isEqualTo("PerfTest");
+        assertThat(outcomes).allSatisfy(outcome -> {
+            assertThat(outcome.baseline()).isEqualTo("amqp-client");
             assertThat(outcome.series())
                     .extracting(Series::contender)
-                    .containsExactly("Tidings", "amqp-client", "Spring AMQP", "Spring AMQP, no JSON", "PerfTest");
+                    .containsExactly("Tidings", "amqp-client", "Spring AMQP");
             for (var series : outcome.series())
                 assertThat(series.rounds())
                         .singleElement()
                         .satisfies(round -> assertThat(round.messages()).isPositive());
         });
-    }
-
-    @Test
-    void ten_thousand_handlers_wait_at_the_same_time() throws Exception {
-        var outcomes = new Waiting().run(new BenchPlan(1, 1));
-
-        var rounds = outcomes.getFirst().series().getFirst().rounds();
-        assertThat(rounds).extracting(Measurement::messages).isEqualTo(List.of(10_000L));
     }
 }

@@ -4,16 +4,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import org.axonframework.eventhandling.DomainEventMessage;
-import org.axonframework.eventhandling.EventHandler;
 import org.axonframework.eventhandling.GenericDomainEventMessage;
-import org.axonframework.eventhandling.SimpleEventHandlerInvoker;
-import org.axonframework.eventhandling.pooled.PooledStreamingEventProcessor;
-import org.axonframework.eventhandling.tokenstore.jdbc.JdbcTokenStore;
-import org.axonframework.eventhandling.tokenstore.jdbc.PostgresTokenTableFactory;
 import org.axonframework.eventsourcing.eventstore.EmbeddedEventStore;
 import org.axonframework.eventsourcing.eventstore.jdbc.JdbcEventStorageEngine;
 import org.axonframework.eventsourcing.eventstore.jdbc.PostgresEventTableFactory;
@@ -26,32 +19,22 @@ import org.axonframework.serialization.json.JacksonSerializer;
  */
 final class AxonEvents extends EventStoreContender {
 
-    private static final int BATCH = 256;
-
     private final Map<String, Aggregate> aggregates = new ConcurrentHashMap<>();
     private final HikariDataSource pool;
-    private final AxonTransactions transactions;
     private final Serializer serializer = JacksonSerializer.builder().build();
     private final EmbeddedEventStore store;
-    private final JdbcTokenStore tokens;
 
     AxonEvents(Place place) {
         this.pool = place.pool(CONNECTIONS, Schemas.AXON);
-        this.transactions = new AxonTransactions(pool);
+        var transactions = new AxonTransactions(pool);
         var engine = JdbcEventStorageEngine.builder()
                 .connectionProvider(transactions)
                 .transactionManager(transactions)
                 .eventSerializer(serializer)
                 .snapshotSerializer(serializer)
-                .batchSize(BATCH)
                 .build();
         engine.createSchema(PostgresEventTableFactory.INSTANCE);
         this.store = EmbeddedEventStore.builder().storageEngine(engine).build();
-        this.tokens = JdbcTokenStore.builder()
-                .connectionProvider(transactions)
-                .serializer(serializer)
-                .build();
-        tokens.createSchema(PostgresTokenTableFactory.INSTANCE);
     }
 
     private static final class Aggregate {
@@ -69,48 +52,9 @@ final class AxonEvents extends EventStoreContender {
         }
     }
 
-    /** Axon finds the handler through its annotation. */
-    public record Counter(Tally tally) {
-        @EventHandler
-        public void on(Measured event) {
-            tally.done(event.sentAt());
-        }
-    }
-
-    @Override
-    public Consuming consume(Tally tally) {
-        var name = "bench-" + UUID.randomUUID();
-        var coordinator = Executors.newSingleThreadScheduledExecutor();
-        var worker = Executors.newSingleThreadScheduledExecutor();
-        var processor = PooledStreamingEventProcessor.builder()
-                .name(name)
-                .eventHandlerInvoker(SimpleEventHandlerInvoker.builder()
-                        .eventHandlers(new Counter(tally))
-                        .build())
-                .messageSource(store)
-                .tokenStore(tokens)
-                .transactionManager(transactions)
-                .coordinatorExecutor(coordinator)
-                .workerExecutor(worker)
-                .initialSegmentCount(1)
-                .batchSize(BATCH)
-                .build();
-        processor.start();
-        return () -> {
-            processor.shutDown();
-            coordinator.shutdown();
-            worker.shutdown();
-        };
-    }
-
     @Override
     public String publishing() {
         return "JdbcEventStorageEngine, JacksonSerializer; the versions of streams are cached";
-    }
-
-    @Override
-    public String consuming() {
-        return "PooledStreamingEventProcessor with one segment, batches of " + BATCH + " and JdbcTokenStore";
     }
 
     @Override

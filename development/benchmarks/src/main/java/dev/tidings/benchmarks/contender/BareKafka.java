@@ -1,6 +1,5 @@
 package dev.tidings.benchmarks.contender;
 
-import dev.tidings.benchmarks.pieces.Consuming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Kafka's Java client with the minimum of code that commits only handled records. */
-record BareKafka(Place place, boolean decodes) implements OnlyConsumer {
+record BareKafka(Place place, boolean decodes) implements Contender {
 
     private static final Duration POLL = Duration.ofMillis(100);
 

@@ -149,20 +149,10 @@ final class BareOutbox implements Contender {
     }
 
     @Override
-    public Consuming consume(Tally tally) {
-        throw new UnsupportedOperationException("it only publishes");
-    }
-
-    @Override
     public String publishing() {
         return Writers.COUNT + " threads, one insert and commit each; one thread selects "
                 + RelaySettings.DEFAULT.batch()
                 + ", publishes, awaits the confirms, deletes; no lanes, leases, order or JSON";
-    }
-
-    @Override
-    public String consuming() {
-        return "";
     }
 
     @Override

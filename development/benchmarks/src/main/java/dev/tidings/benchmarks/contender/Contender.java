@@ -6,19 +6,27 @@ import java.io.IOException;
 public interface Contender extends AutoCloseable {
 
     /** Publishes at this pace and returns when all messages are confirmed. Counts each message at its confirm. */
-    void publish(Pace pace, Tally tally) throws Exception;
+    default void publish(Pace pace, Tally tally) throws Exception {
+        throw new UnsupportedOperationException("this contender only consumes");
+    }
 
     /** Starts to consume and counts each handled message. Closing the result sends the remaining acks. */
-    Consuming consume(Tally tally) throws Exception;
+    default Consuming consume(Tally tally) throws Exception {
+        throw new UnsupportedOperationException("this contender only publishes");
+    }
 
     /** Returns the settings for publishing, for the report. */
-    String publishing();
+    default String publishing() {
+        return "";
+    }
 
     /** Returns the settings for consuming, for the report. */
-    String consuming();
+    default String consuming() {
+        return "";
+    }
 
     @Override
-    void close() throws IOException;
+    default void close() throws IOException {}
 
     interface Consuming {
         void end() throws Exception;

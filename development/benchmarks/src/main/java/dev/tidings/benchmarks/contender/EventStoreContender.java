@@ -1,27 +1,43 @@
 package dev.tidings.benchmarks.contender;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 
-/** An event store. Publishing appends events; consuming reads all events of type {@link Measured}. */
-abstract class EventStoreContender implements Contender {
+/** An event store. Publishing appends events to random streams, as fast as possible. */
+public abstract class EventStoreContender implements Contender {
 
-    /** One connection for each writer, and some for readers. */
-    static final int CONNECTIONS = Appending.MOST_WRITERS + 4;
+    private static final int STREAMS = 1_000;
+
+    /** Describes the load, for the report. */
+    public static final String LOAD = Writers.COUNT + " writers, 1 event each, " + STREAMS + " streams";
+
+    /** One connection for each writer, and some for the library. */
+    static final int CONNECTIONS = Writers.COUNT + 4;
 
     /** Appends the events to the end of the stream, in one transaction. */
     abstract void append(String stream, List<Record> events) throws Exception;
 
     @Override
     public final void publish(Pace pace, Tally tally) throws Exception {
-        append(Appending.USUAL, pace, tally);
+        long end = pace.endsAt();
+        tally.begin();
+        try (var threads = Executors.newFixedThreadPool(Writers.COUNT)) {
+            var writers = new ArrayList<Future<?>>();
+            for (int i = 0; i < Writers.COUNT; i++)
+                writers.add(threads.submit(() -> {
+                    while (System.nanoTime() < end) appendOne(tally);
+                    return null;
+                }));
+            for (var writer : writers) writer.get();
+        }
     }
 
-    final void append(Appending appending, Pace pace, Tally tally) throws Exception {
-        new Appenders(appending, tally, this::append).run(pace);
-    }
-
-    /** Appends this many events. A tenth of them has the type that projections handle. */
-    final void fill(int events, Tally tally) throws Exception {
-        new Appenders(Appending.USUAL, tally, this::append).fill(events);
+    private void appendOne(Tally tally) throws Exception {
+        long began = System.nanoTime();
+        append(Integer.toString(ThreadLocalRandom.current().nextInt(STREAMS)), List.of(TidingsContender.event(began)));
+        tally.done(began);
     }
 }

@@ -109,22 +109,9 @@ final class EventuateSagas implements Contender {
     }
 
     @Override
-    public Consuming consume(Tally tally) {
-        throw new UnsupportedOperationException("it has a beginning and an end of its own");
-    }
-
-    @Override
     public String publishing() {
         return "eventuate-tram-sagas 0.25.0, transport in memory, duplicates detected by its table, " + Writers.COUNT
                 + " threads, a transaction with create(state), at most " + Orders.UNDER_WAY + " orders under way, "
                 + Orders.CONNECTIONS + " connections";
     }
-
-    @Override
-    public String consuming() {
-        return "";
-    }
-
-    @Override
-    public void close() {}
 }

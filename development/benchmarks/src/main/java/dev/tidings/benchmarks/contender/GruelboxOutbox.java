@@ -87,21 +87,11 @@ final class GruelboxOutbox implements Contender {
     }
 
     @Override
-    public Consuming consume(Tally tally) {
-        throw new UnsupportedOperationException("it only publishes");
-    }
-
-    @Override
     public String publishing() {
         return "transactionoutbox-core 4.2.268, " + Writers.COUNT + " threads, inTransaction(schedule(task)), " + TASKS
                 + " virtual threads for tasks, each awaits its confirm, " + (Writers.COUNT + TASKS)
                 + " connections, flush of " + Writers.MOST_WAITING + " each " + FLUSH_INTERVAL.toSeconds()
                 + " s, no MDC, no order, no JSON of its own";
-    }
-
-    @Override
-    public String consuming() {
-        return "";
     }
 
     @Override

@@ -5,352 +5,46 @@ import java.util.List;
 
 /** The contenders that run in a {@link Worker}. */
 public enum Library {
-    TIDINGS("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return TidingsContender.at(place.broker());
-        }
-    },
-    CARRYING("with a trace context") {
-        @Override
-        Contender at(Place place) {
-            Instruments.TRACE_CONTEXT.choose();
-            return TidingsContender.at(place.broker());
-        }
-    },
-    MONITORED("with metrics and traces") {
-        @Override
-        Contender at(Place place) {
-            Instruments.ALL.choose();
-            return TidingsContender.at(place.broker());
-        }
-    },
-    MONITORED_OUTBOX("with metrics and traces") {
-        @Override
-        Contender at(Place place) {
-            Instruments.ALL.choose();
-            return new OutboxContender(place);
-        }
-    },
-    MONITORED_ONCE("with metrics and traces") {
-        @Override
-        Contender at(Place place) {
-            Instruments.ALL.choose();
-            return InboxContender.updating(place, 1);
-        }
-    },
-    ONE_BY_ONE("Tidings, one by one") {
-        @Override
-        Contender at(Place place) {
-            return TidingsContender.oneByOne(place.broker());
-        }
-    },
-    BARE("amqp-client") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return BareClient.at(place.broker());
-        }
-    },
-    SPRING("Spring AMQP, no JSON") {
-        @Override
-        Contender at(Place place) {
-            return SpringAmqp.at(place.broker());
-        }
-    },
-    SPRING_JSON("Spring AMQP") {
-        @Override
-        Contender at(Place place) {
-            return SpringAmqp.withJson(place.broker());
-        }
-    },
-    MODULITH("Spring stack") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.MODULITH, place);
-        }
-    },
-    RABBIT_LISTENER("Spring stack") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.LISTENER, place);
-        }
-    },
-    STARTER_PUBLISHER("Tidings") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.PUBLISHER, place);
-        }
-    },
-    STARTER_SUBSCRIBER("Tidings") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.SUBSCRIBER, place);
-        }
-    },
-    MODULITH_ALONE("Spring Modulith") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.REGISTRY, place);
-        }
-    },
-    DB_SCHEDULER("db-scheduler") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.SCHEDULER, place);
-        }
-    },
-    STARTER_ALONE("Tidings") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.QUEUES, place);
-        }
-    },
-    POSTGRES_QUEUE("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return new QueueContender(place);
-        }
-    },
-    EXTERNALIZER("Spring stack") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.EXTERNALIZER, place);
-        }
-    },
-    KAFKA_LISTENER("Spring stack") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.KAFKA_LISTENER, place);
-        }
-    },
-    KAFKA_PUBLISHER("Tidings") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.KAFKA_PUBLISHER, place);
-        }
-    },
-    KAFKA_SUBSCRIBER("Tidings") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new ServiceContender(Service.KAFKA_SUBSCRIBER, place);
-        }
-    },
-    KAFKA("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsOnKafka.Counting(place);
-        }
-    },
-    KAFKA_BARE("kafka-clients") {
-        @Override
-        Contender at(Place place) {
-            return new BareKafka(place, false);
-        }
-    },
-    KAFKA_JSON("kafka-clients with JSON") {
-        @Override
-        Contender at(Place place) {
-            return new BareKafka(place, true);
-        }
-    },
-    KAFKA_WAITING("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsOnKafka.Ordered(place);
-        }
-    },
-    KAFKA_WAITING_LISTENER("@KafkaListener") {
-        @Override
-        Contender at(Place place) {
-            return new WaitingListener(place);
-        }
-    },
-    KAFKA_BACKLOG("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsOnKafka.Draining(place);
-        }
-    },
-    OUTBOX("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return new OutboxContender(place);
-        }
-    },
-    BARE_OUTBOX("bare outbox") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return BareOutbox.at(place);
-        }
-    },
-    NAMASTACK("Namastack Outbox") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return NamastackOutbox.tuned(place);
-        }
-    },
-    NAMASTACK_DEFAULTS("Namastack Outbox, defaults") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return NamastackOutbox.withDefaults(place);
-        }
-    },
-    GRUELBOX("Transaction Outbox") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return GruelboxOutbox.at(place);
-        }
-    },
-    EVENTS("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsEvents(place, Schemas.SCHEMA);
-        }
-    },
-    COMMITTING_EVENTS("Tidings, own transaction") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsEvents(place, Schemas.READER, false);
-        }
-    },
-    FEW_EVENTS("few events") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsEvents(place, Schemas.FEW_EVENTS);
-        }
-    },
-    MORE_EVENTS("100 times as many") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsEvents(place, Schemas.MORE_EVENTS);
-        }
-    },
-    MOST_EVENTS("1,000 times as many") {
-        @Override
-        Contender at(Place place) {
-            return new TidingsEvents(place, Schemas.MOST_EVENTS);
-        }
-    },
-    BARE_EVENTS("bare rows") {
-        @Override
-        Contender at(Place place) {
-            return new BareEvents(place, "bare");
-        }
-    },
-    FEW_BARE_EVENTS("bare rows") {
-        @Override
-        Contender at(Place place) {
-            return new BareEvents(place, Schemas.FEW_EVENTS);
-        }
-    },
-    MORE_BARE_EVENTS("bare rows") {
-        @Override
-        Contender at(Place place) {
-            return new BareEvents(place, Schemas.MORE_EVENTS);
-        }
-    },
-    MOST_BARE_EVENTS("bare rows") {
-        @Override
-        Contender at(Place place) {
-            return new BareEvents(place, Schemas.MOST_EVENTS);
-        }
-    },
-    AXON("Axon Framework 4") {
-        @Override
-        Contender at(Place place) {
-            return new AxonEvents(place);
-        }
-    },
-    PEKKO("Pekko Persistence JDBC") {
-        @Override
-        Contender at(Place place) throws Exception {
-            return new PekkoEvents(place);
-        }
-    },
-    SLOW_COMMITS("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return OutboxContender.withSlowTransactions(place);
-        }
-    },
-    ONCE("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return InboxContender.updating(place, 1);
-        }
-    },
-    ONCE_BATCHED("Tidings, batched(" + InboxContender.BATCH + ")") {
-        @Override
-        Contender at(Place place) {
-            return InboxContender.updating(place, InboxContender.BATCH);
-        }
-    },
-    FAILING_ONCE("each fails once") {
-        @Override
-        Contender at(Place place) {
-            return InboxContender.failingOnce(place);
-        }
-    },
-    REFUSING_BROKEN("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return InboxContender.refusingBroken(place);
-        }
-    },
-    LADEN("others wait for tomorrow") {
-        @Override
-        Contender at(Place place) {
-            return InboxContender.laden(place);
-        }
-    },
-    SAGA("saga") {
-        @Override
-        Contender at(Place place) {
-            return Orders.bySaga(place);
-        }
-    },
-    HOPS("by hand") {
-        @Override
-        Contender at(Place place) {
-            return Orders.byHand(place);
-        }
-    },
-    EVENTUATE("Eventuate, no broker") {
-        @Override
-        Contender at(Place place) {
-            return new EventuateSagas(place);
-        }
-    },
-    DBOS("DBOS, no broker") {
-        @Override
-        Contender at(Place place) {
-            return new DbosOrders(place);
-        }
-    },
-    READING("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return InboxContender.reading(place);
-        }
-    },
-    WAITING_ONCE("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return InboxContender.waiting(place);
-        }
-    },
-    WAITING("Tidings") {
-        @Override
-        Contender at(Place place) {
-            return TidingsContender.waiting(place.broker());
-        }
-    };
+    TIDINGS("Tidings"),
+    CARRYING("with a trace context"),
+    MONITORED("with metrics and traces"),
+    MONITORED_OUTBOX("with metrics and traces"),
+    MONITORED_ONCE("with metrics and traces"),
+    BARE("amqp-client"),
+    SPRING_JSON("Spring AMQP"),
+    MODULITH("Spring stack"),
+    RABBIT_LISTENER("Spring stack"),
+    STARTER_PUBLISHER("Tidings"),
+    STARTER_SUBSCRIBER("Tidings"),
+    MODULITH_ALONE("Spring Modulith"),
+    DB_SCHEDULER("db-scheduler"),
+    STARTER_ALONE("Tidings"),
+    POSTGRES_QUEUE("Tidings"),
+    EXTERNALIZER("Spring stack"),
+    KAFKA_LISTENER("Spring stack"),
+    KAFKA_PUBLISHER("Tidings"),
+    KAFKA_SUBSCRIBER("Tidings"),
+    KAFKA("Tidings"),
+    KAFKA_BARE("kafka-clients"),
+    KAFKA_JSON("kafka-clients with JSON"),
+    KAFKA_WAITING("Tidings"),
+    KAFKA_WAITING_LISTENER("@KafkaListener"),
+    KAFKA_BACKLOG("Tidings"),
+    OUTBOX("Tidings"),
+    BARE_OUTBOX("bare outbox"),
+    GRUELBOX("Transaction Outbox"),
+    EVENTS("Tidings"),
+    COMMITTING_EVENTS("Tidings, own transaction"),
+    BARE_EVENTS("bare rows"),
+    AXON("Axon Framework 4"),
+    ONCE("Tidings"),
+    ONCE_BATCHED("Tidings, batched(" + InboxContender.BATCH + ")"),
+    SAGA("saga"),
+    HOPS("by hand"),
+    EVENTUATE("Eventuate, no broker");
 
     /** The libraries whose rates are compared. */
-    public static final List<Library> COMPARED = List.of(TIDINGS, BARE, SPRING_JSON, SPRING);
-
-    /** Those of {@link #COMPARED} that the table of goals shows. */
-    public static final List<Library> MAIN = List.of(TIDINGS, BARE, SPRING_JSON);
+    public static final List<Library> COMPARED = List.of(TIDINGS, BARE, SPRING_JSON);
 
     private final String label;
 
@@ -360,7 +54,7 @@ public enum Library {
 
     /** Returns whether unsettled messages after a round are an error that stops the benchmark. */
     public boolean isOurs() {
-        return this == TIDINGS || this == MONITORED || this == ONE_BY_ONE || this == WAITING || this == WAITING_ONCE;
+        return this == TIDINGS || this == MONITORED;
     }
 
     /** Returns the name for reports. */
@@ -375,5 +69,50 @@ public enum Library {
                 : List.of("-Xmx512m");
     }
 
-    abstract Contender at(Place place) throws Exception;
+    private Instruments instruments() {
+        return switch (this) {
+            case CARRYING -> Instruments.TRACE_CONTEXT;
+            case MONITORED, MONITORED_OUTBOX, MONITORED_ONCE -> Instruments.ALL;
+            default -> Instruments.NONE;
+        };
+    }
+
+    Contender at(Place place) throws Exception {
+        instruments().choose();
+        return switch (this) {
+            case TIDINGS, CARRYING, MONITORED -> TidingsContender.at(place.broker());
+            case MONITORED_OUTBOX, OUTBOX -> new OutboxContender(place);
+            case MONITORED_ONCE, ONCE -> new InboxContender(place, 1);
+            case BARE -> BareClient.at(place.broker());
+            case SPRING_JSON -> new SpringAmqp(place.broker());
+            case MODULITH -> new ServiceContender(Service.MODULITH, place);
+            case RABBIT_LISTENER -> new ServiceContender(Service.LISTENER, place);
+            case STARTER_PUBLISHER -> new ServiceContender(Service.PUBLISHER, place);
+            case STARTER_SUBSCRIBER -> new ServiceContender(Service.SUBSCRIBER, place);
+            case MODULITH_ALONE -> new ServiceContender(Service.REGISTRY, place);
+            case DB_SCHEDULER -> new ServiceContender(Service.SCHEDULER, place);
+            case STARTER_ALONE -> new ServiceContender(Service.QUEUES, place);
+            case POSTGRES_QUEUE -> new QueueContender(place);
+            case EXTERNALIZER -> new ServiceContender(Service.EXTERNALIZER, place);
+            case KAFKA_LISTENER -> new ServiceContender(Service.KAFKA_LISTENER, place);
+            case KAFKA_PUBLISHER -> new ServiceContender(Service.KAFKA_PUBLISHER, place);
+            case KAFKA_SUBSCRIBER -> new ServiceContender(Service.KAFKA_SUBSCRIBER, place);
+            case KAFKA -> new TidingsOnKafka.Counting(place);
+            case KAFKA_BARE -> new BareKafka(place, false);
+            case KAFKA_JSON -> new BareKafka(place, true);
+            case KAFKA_WAITING -> new TidingsOnKafka.Ordered(place);
+            case KAFKA_WAITING_LISTENER -> new WaitingListener(place);
+            case KAFKA_BACKLOG -> new TidingsOnKafka.Draining(place);
+            case BARE_OUTBOX -> BareOutbox.at(place);
+            case GRUELBOX -> GruelboxOutbox.at(place);
+            case EVENTS -> new TidingsEvents(place, Schemas.SCHEMA, true);
+            case COMMITTING_EVENTS -> new TidingsEvents(place, Schemas.READER, false);
+            case BARE_EVENTS -> new BareEvents(place);
+            case AXON -> new AxonEvents(place);
+            case ONCE_BATCHED -> new InboxContender(place, InboxContender.BATCH);
+            case SAGA -> Orders.bySaga(place);
+            case HOPS -> Orders.byHand(place);
+            case EVENTUATE -> new EventuateSagas(place);
+        };
+    }
 }

@@ -9,22 +9,25 @@ import dev.tidings.ReplyType;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.saga.Saga;
+import dev.tidings.saga.Step;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /** An order with three participants, one after the other, as an application would write it. */
 final class OrderSaga {
 
     private OrderSaga() {}
 
-    static Saga<State> definition() {
+    /** @param first adds options to the first step */
+    static Saga<State> definition(UnaryOperator<Step<State, Reserved>> first) {
         return Saga.named("order", 1, State.class)
                 .startedBy(Placed.class, Placed::orderId, State::of)
                 .step(
                         "stock",
                         Reserve.class,
                         s -> new Reserve(s.orderId(), s.product(), s.quantity()),
-                        step -> step.compensation(Release.class, s -> new Release(s.orderId())))
+                        step -> first.apply(step).compensation(Release.class, s -> new Release(s.orderId())))
                 .step(
                         "payment",
                         Charge.class,

@@ -85,7 +85,7 @@ public final class Orders implements Contender {
             OrderSaga.participants(accounts).forEach(application::subscribe);
             application
                     .types(OrderSaga.Placed.class)
-                    .saga(OrderSaga.definition())
+                    .saga(OrderSaga.definition(step -> step))
                     .subscribe(counting("order.ends").on(OrderSaga.Completed.class, (message, tx) -> ended.run()));
         }
     }
@@ -132,19 +132,9 @@ public final class Orders implements Contender {
     }
 
     @Override
-    public Consuming consume(Tally tally) {
-        throw new UnsupportedOperationException("it has a beginning and an end of its own");
-    }
-
-    @Override
     public String publishing() {
         return Writers.COUNT + " threads, transact(tx -> tx.publish(placed)), at most " + UNDER_WAY
                 + " orders under way, the default concurrency, " + CONNECTIONS + " connections, one process";
-    }
-
-    @Override
-    public String consuming() {
-        return "";
     }
 
     @Override

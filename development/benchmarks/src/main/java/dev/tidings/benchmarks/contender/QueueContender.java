@@ -56,16 +56,6 @@ public final class QueueContender implements Contender {
     }
 
     @Override
-    public void publish(Pace pace, Tally tally) {
-        throw new UnsupportedOperationException("it only consumes");
-    }
-
-    @Override
-    public String publishing() {
-        return "";
-    }
-
-    @Override
     public String consuming() {
         return "default settings, inbox and one update a message; a pool of " + POOL;
     }

@@ -17,27 +17,11 @@ public final class Schemas {
     /** The system property that tells a worker the prefix of its schemas. */
     static final String PREFIX_PROPERTY = "bench.schemas";
 
-    /** Like {@link #READER}, with many messages that are due tomorrow. */
-    public static final String LADEN_READER = "laden_reader";
-
-    /** Number of scheduled messages, and of retries. */
-    public static final int LADEN_WITH = 1_000_000;
-
-    /** Event stores of three sizes. */
-    public static final String FEW_EVENTS = "few_events";
-
-    public static final String MORE_EVENTS = "more_events";
-    public static final String MOST_EVENTS = "most_events";
-
     /** Schemas in which other libraries create their tables. */
-    public static final String NAMASTACK = "namastack";
-
-    public static final String NAMASTACK_DEFAULTS = "namastack_defaults";
     public static final String GRUELBOX = "gruelbox";
+
     public static final String EVENTUATE = "eventuate";
-    public static final String DBOS = "dbos";
     public static final String AXON = "axon";
-    public static final String PEKKO = "pekko";
 
     /** Number of rows that handlers change. */
     public static final int ACCOUNTS = 10_000;

@@ -1,6 +1,5 @@
 package dev.tidings.benchmarks.contender;
 
-import dev.tidings.benchmarks.pieces.Consuming;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.Deposits;
 import dev.tidings.benchmarks.service.Service;

@@ -1,23 +1,15 @@
 package dev.tidings.benchmarks.contender;
 
-import static dev.tidings.saga.Outcome.proceed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.benchmarks.contender.OrderSaga.Charge;
 import dev.tidings.benchmarks.contender.OrderSaga.Completed;
-import dev.tidings.benchmarks.contender.OrderSaga.Confirm;
 import dev.tidings.benchmarks.contender.OrderSaga.Placed;
-import dev.tidings.benchmarks.contender.OrderSaga.Refund;
-import dev.tidings.benchmarks.contender.OrderSaga.Release;
-import dev.tidings.benchmarks.contender.OrderSaga.Reserve;
-import dev.tidings.benchmarks.contender.OrderSaga.State;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.micrometer.TidingsMetrics;
 import dev.tidings.postgres.PostgresStore;
-import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.monitoring.Sample;
 import dev.tidings.spi.monitoring.TidingsListener;
@@ -94,7 +86,7 @@ public final class SizedService {
             declaring.start();
         }
         var tidings = application(place.newBroker(pool), pool, schema)
-                .saga(definition())
+                .saga(OrderSaga.definition(step -> step.timeout(LONG_WAIT)))
                 .build();
         tidings.start();
         return tidings;
@@ -133,7 +125,7 @@ public final class SizedService {
                                 .anyMatch(each -> each.code().equals("database-silent"))) silences.increment();
                     }
                 })
-                .saga(definition())
+                .saga(OrderSaga.definition(step -> step.timeout(LONG_WAIT)))
                 .subscribe(Subscription.of("order.ends")
                         .atLeastOnce()
                         .on(Completed.class, (message, tx) -> orders.increment()));
@@ -145,25 +137,6 @@ public final class SizedService {
             }));
         if (hasReviews) application.saga(Reviews.definition());
         return application.build();
-    }
-
-    /** The steps of {@link OrderSaga}, with a long wait for the first one. */
-    private static Saga<State> definition() {
-        return Saga.named("order", 1, State.class)
-                .startedBy(Placed.class, Placed::orderId, State::of)
-                .step(
-                        "stock",
-                        Reserve.class,
-                        s -> new Reserve(s.orderId(), s.product(), s.quantity()),
-                        step -> step.timeout(LONG_WAIT).compensation(Release.class, s -> new Release(s.orderId())))
-                .step(
-                        "payment",
-                        Charge.class,
-                        s -> new Charge(s.orderId(), s.quantity()),
-                        step -> step.onReply((s, reply) -> proceed(s.paid(reply.charge())))
-                                .compensation(Refund.class, s -> new Refund(s.orderId())))
-                .step("delivery", Confirm.class, s -> new Confirm(s.orderId()), step -> step.irreversible())
-                .completedBy(Completed.class, s -> new Completed(s.orderId(), s.charge()));
     }
 
     private long read(Figure figure) {

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.core.Message;
-import org.springframework.amqp.core.MessageDeliveryMode;
 import org.springframework.amqp.core.MessageProperties;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.connection.CorrelationData;
@@ -29,35 +28,16 @@ final class SpringAmqp implements Contender {
     /** Higher values were not faster. */
     private static final int MESSAGES_PER_ACK = 64;
 
+    private static final ParameterizedTypeReference<Enveloped> TYPE = new ParameterizedTypeReference<>() {};
+
     private final CachingConnectionFactory connections;
     private final RabbitTemplate template;
-    private final Body body;
+    private final JacksonJsonMessageConverter converter = new JacksonJsonMessageConverter();
 
-    private SpringAmqp(CachingConnectionFactory connections, Body body) {
-        this.connections = connections;
-        this.body = body;
+    SpringAmqp(URI broker) {
+        this.connections = connections(broker);
         this.template = new RabbitTemplate(connections);
         template.setMandatory(true);
-    }
-
-    /** Writes and reads the body of a message. */
-    private interface Body {
-
-        Message write(long sentAt);
-
-        long read(Message message);
-
-        String description();
-    }
-
-    /** Sends bytes, like the bare client. */
-    static SpringAmqp at(URI broker) {
-        return new SpringAmqp(connections(broker), new Bytes());
-    }
-
-    /** Converts between records and JSON, like Tidings. */
-    static SpringAmqp withJson(URI broker) {
-        return new SpringAmqp(connections(broker), new Json());
     }
 
     private static CachingConnectionFactory connections(URI broker) {
@@ -69,7 +49,6 @@ final class SpringAmqp implements Contender {
 
     @Override
     public void publish(Pace pace, Tally tally) throws Exception {
-        if (pace.isSteady()) throw new UnsupportedOperationException("its highest rate is below half of the others'");
         tally.begin();
         var batch = new ArrayList<CorrelationData>(Load.IN_FLIGHT);
         for (long end = pace.endsAt(); System.nanoTime() < end; batch.clear()) {
@@ -84,7 +63,8 @@ final class SpringAmqp implements Contender {
 
     private CorrelationData send(long sentAt) {
         var correlation = new CorrelationData();
-        template.send(Load.EXCHANGE, Load.ROUTING_KEY, body.write(sentAt), correlation);
+        var message = converter.toMessage(Enveloped.of(sentAt), new MessageProperties());
+        template.send(Load.EXCHANGE, Load.ROUTING_KEY, message, correlation);
         return correlation;
     }
 
@@ -101,7 +81,8 @@ final class SpringAmqp implements Contender {
         container.setAcknowledgeMode(AcknowledgeMode.MANUAL);
         var acks = new Acks();
         container.setMessageListener((ChannelAwareMessageListener) (message, channel) -> {
-            tally.done(body.read(message));
+            var enveloped = (Enveloped) converter.fromMessage(message, TYPE);
+            tally.done(enveloped.data().sentAt());
             acks.add(message, requireNonNull(channel));
         });
         container.afterPropertiesSet();
@@ -136,62 +117,18 @@ final class SpringAmqp implements Contender {
 
     @Override
     public String publishing() {
-        return "RabbitTemplate, correlated confirms, " + Load.IN_FLIGHT + " sent and then awaited, mandatory, "
-                + body.description();
+        return "RabbitTemplate, correlated confirms, " + Load.IN_FLIGHT
+                + " sent and then awaited, mandatory, JacksonJsonMessageConverter";
     }
 
     @Override
     public String consuming() {
         return "DirectMessageListenerContainer, prefetch " + Load.IN_FLIGHT + ", an ack for " + MESSAGES_PER_ACK
-                + " messages, " + body.description();
+                + " messages, JacksonJsonMessageConverter";
     }
 
     @Override
     public void close() {
         connections.destroy();
-    }
-
-    private static final class Bytes implements Body {
-
-        @Override
-        public Message write(long sentAt) {
-            var properties = new MessageProperties();
-            properties.setDeliveryMode(MessageDeliveryMode.PERSISTENT);
-            return new Message(Load.body(sentAt), properties);
-        }
-
-        @Override
-        public long read(Message message) {
-            return Load.sentAt(message.getBody());
-        }
-
-        @Override
-        public String description() {
-            return "no JSON";
-        }
-    }
-
-    /** Writes the event with an envelope, as a publisher without Tidings would. */
-    private static final class Json implements Body {
-
-        private static final ParameterizedTypeReference<Enveloped> TYPE = new ParameterizedTypeReference<>() {};
-
-        private final JacksonJsonMessageConverter converter = new JacksonJsonMessageConverter();
-
-        @Override
-        public Message write(long sentAt) {
-            return converter.toMessage(Enveloped.of(sentAt), new MessageProperties());
-        }
-
-        @Override
-        public long read(Message message) {
-            var enveloped = (Enveloped) converter.fromMessage(message, TYPE);
-            return enveloped.data().sentAt();
-        }
-
-        @Override
-        public String description() {
-            return "JacksonJsonMessageConverter";
-        }
     }
 }

@@ -2,7 +2,6 @@ package dev.tidings.benchmarks.contender;
 
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.benchmarks.pieces.Consuming;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.postgres.PostgresStore;
@@ -58,7 +57,7 @@ public final class TidingsOnKafka {
     }
 
     /** A consumer without a database, with the concurrency of {@link TidingsContender}. */
-    record Counting(Place place) implements OnlyConsumer {
+    record Counting(Place place) implements Contender {
 
         private static final int CONCURRENCY = Integer.getInteger("bench.kafka.concurrency", Load.IN_FLIGHT / 2);
 
@@ -78,7 +77,7 @@ public final class TidingsOnKafka {
     }
 
     /** An ordered subscription with a {@link WaitingHandler}. */
-    record Ordered(Place place) implements OnlyConsumer {
+    record Ordered(Place place) implements Contender {
 
         @Override
         public Consuming consume(Tally tally) {
@@ -101,7 +100,7 @@ public final class TidingsOnKafka {
     }
 
     /** A consumer with the inbox, which is much slower than its fetches. */
-    record Draining(Place place) implements OnlyConsumer {
+    record Draining(Place place) implements Contender {
 
         @Override
         public Consuming consume(Tally tally) {

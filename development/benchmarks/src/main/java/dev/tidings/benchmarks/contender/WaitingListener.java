@@ -1,6 +1,5 @@
 package dev.tidings.benchmarks.contender;
 
-import dev.tidings.benchmarks.pieces.Consuming;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -8,7 +7,7 @@ import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 
 /** A {@link KafkaListener} with a {@link WaitingHandler}. Spring Kafka gives each partition at most one thread. */
-record WaitingListener(Place place) implements OnlyConsumer {
+record WaitingListener(Place place) implements Contender {
 
     @Override
     public Consuming consume(Tally tally) {

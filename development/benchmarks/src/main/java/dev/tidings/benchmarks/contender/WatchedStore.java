@@ -1,6 +1,5 @@
 package dev.tidings.benchmarks.contender;
 
-import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
@@ -9,9 +8,8 @@ import dev.tidings.testkit.ForwardingStore;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** A store that reports the relay's claims and removals, and commits. */
+/** A store that reports the relay's claims and removals. */
 final class WatchedStore extends ForwardingStore {
 
     private final Store store;
@@ -31,21 +29,6 @@ final class WatchedStore extends ForwardingStore {
 
         /** The relay removed confirmed rows. */
         default void gone(int rows) {}
-
-        default void committed() {}
-    }
-
-    @Override
-    public Transactions transactions() {
-        var transactions = store.transactions();
-        return new Transactions() {
-            @Override
-            public <R extends @Nullable Object> R call(Work<R> work) throws Exception {
-                R result = transactions.call(work);
-                watch.committed();
-                return result;
-            }
-        };
     }
 
     @Override

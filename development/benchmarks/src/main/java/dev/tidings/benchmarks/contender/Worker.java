@@ -11,10 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <ul>
  *   <li>{@code publish <seconds> <per second>}, also while it consumes
- *   <li>{@code consume [now]}, then any number of {@code so far}, {@code restart}, {@code vitals},
+ *   <li>{@code consume}, then any number of {@code so far}, {@code vitals},
  *   {@code heap} and {@code reach <messages>}, and finally {@code until <messages>}
- *   <li>for event stores: {@code fill <events>}, and {@code append}, {@code read} or {@code enrol} with
- *   {@code <seconds> <per second> <writers> <events> <streams>}; {@code append} also works while it consumes
  * </ul>
  *
  * The answer to each command except {@code consume} is a line of JSON.
@@ -48,11 +46,7 @@ final class Worker {
                 var words = line.split(" ", -1);
                 switch (words[0]) {
                     case "publish" -> publish(pace(words));
-                    case "append" -> append(words);
-                    case "read" -> read(words);
-                    case "enrol" -> enrol(words);
-                    case "fill" -> fill(Integer.parseInt(words[1]));
-                    case "consume" -> consume(input, words.length > 1);
+                    case "consume" -> consume(input);
                     default -> throw new IllegalArgumentException(line);
                 }
             }
@@ -68,34 +62,8 @@ final class Worker {
             return new Pace(Double.parseDouble(words[1]), Integer.parseInt(words[2]));
         }
 
-        private void append(String[] words) throws Exception {
+        private void consume(BufferedReader input) throws Exception {
             var tally = new Tally();
-            ((EventStoreContender) contender).append(Appending.of(words, 3), pace(words), tally);
-            answer(answers, tally.soFar());
-        }
-
-        private void read(String[] words) throws Exception {
-            var tally = new Tally();
-            var reader = (StreamReader) contender;
-            new Appenders(Appending.of(words, 3), tally, (stream, none) -> reader.readPage(stream)).run(pace(words));
-            answer(answers, tally.soFar());
-        }
-
-        private void enrol(String[] words) throws Exception {
-            var tally = new Tally();
-            ((TidingsEvents) contender).enrol(Appending.of(words, 3), pace(words), tally);
-            answer(answers, tally.soFar());
-        }
-
-        private void fill(int events) throws Exception {
-            var tally = new Tally();
-            ((EventStoreContender) contender).fill(events, tally);
-            answer(answers, tally.soFar());
-        }
-
-        private void consume(BufferedReader input, boolean now) throws Exception {
-            var tally = new Tally();
-            if (now) tally.begin();
             var consuming = contender.consume(tally);
             var command = input.readLine();
             for (; command != null && !command.startsWith("until "); command = input.readLine())
@@ -106,15 +74,10 @@ final class Worker {
         }
 
         private void meanwhile(String command, Tally tally) throws Exception {
-            if (command.startsWith("append ")) {
-                append(command.split(" ", -1));
-                return;
-            }
             if (command.startsWith("publish ")) {
                 publish(pace(command.split(" ", -1)));
                 return;
             }
-            if (command.equals("restart")) tally.restart();
             if (command.equals("vitals")) {
                 answer(answers, Vitals.now());
                 return;

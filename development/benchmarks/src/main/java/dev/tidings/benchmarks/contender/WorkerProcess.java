@@ -30,11 +30,7 @@ public final class WorkerProcess implements AutoCloseable {
     }
 
     public static WorkerProcess start(Library library, Place place) {
-        return start(library, place, System.getProperty("java.class.path"));
-    }
-
-    public static WorkerProcess start(Library library, Place place, String classPath) {
-        return start(library, place, classPath, "");
+        return start(library, place, System.getProperty("java.class.path"), "");
     }
 
     /** Starts a worker with the library of an earlier release, on that release's own tables. */
@@ -86,37 +82,8 @@ public final class WorkerProcess implements AutoCloseable {
         return answer(Measurement.class);
     }
 
-    /** Appends events, also while the worker consumes. Only for event stores. */
-    public Measurement append(Appending appending, Pace pace) {
-        tell("append " + pace.seconds() + " " + pace.perSecond() + " " + appending.words());
-        return answer(Measurement.class);
-    }
-
-    /** Reads the first ten events of streams. Only for a {@link StreamReader}. */
-    public Measurement read(Appending reading, Pace pace) {
-        tell("read " + pace.seconds() + " " + pace.perSecond() + " " + reading.words());
-        return answer(Measurement.class);
-    }
-
-    /** Enrols students in courses, one for each stream. Only for Tidings' event store. */
-    public Measurement enrol(Appending enrolling, Pace pace) {
-        tell("enrol " + pace.seconds() + " " + pace.perSecond() + " " + enrolling.words());
-        return answer(Measurement.class);
-    }
-
-    /** Appends this many events, a tenth of them of the consumed type. Only for event stores. */
-    public Measurement fill(int events) {
-        tell("fill " + events);
-        return answer(Measurement.class);
-    }
-
     public void consume() {
         tell("consume");
-    }
-
-    /** Like {@link #consume()}, but the time starts before the first message. */
-    public void consumeFromNow() {
-        tell("consume now");
     }
 
     public Measurement soFar() {
@@ -134,12 +101,6 @@ public final class WorkerProcess implements AutoCloseable {
     public long liveHeap() {
         tell("heap");
         return answer(Long.class);
-    }
-
-    /** Starts the count again without a pause in the work. */
-    public void restart() {
-        tell("restart");
-        answer(Measurement.class); // otherwise a late restart would forget messages of the next turn
     }
 
     /** Returns the measurement when the worker has handled this many messages; it continues to consume. */

@@ -50,13 +50,6 @@ public final class Writers {
 
     /** Counts the removed rows during this time, and returns when no row is left. */
     void run(double seconds, Write write) throws Exception {
-        runAndLeaveRows(seconds, write);
-        if (!room.tryAcquire(mostWaiting, Load.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-            throw new TimeoutException("rows are left");
-    }
-
-    /** Like {@link #run}, but leaves the remaining rows, for relays that would need too long for them. */
-    void runAndLeaveRows(double seconds, Write write) throws Exception {
         try (var threads = Executors.newFixedThreadPool(COUNT)) {
             var all = new ArrayList<Future<?>>();
             for (int i = 0; i < COUNT; i++)
@@ -70,6 +63,8 @@ public final class Writers {
             count(seconds);
             for (var writer : all) writer.get();
         }
+        if (!room.tryAcquire(mostWaiting, Load.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            throw new TimeoutException("rows are left");
     }
 
     /** Starts to count after the first row has gone, because a new relay first has to take its lanes. */

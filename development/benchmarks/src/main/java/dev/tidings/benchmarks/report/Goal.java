@@ -3,7 +3,7 @@ package dev.tidings.benchmarks.report;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rate that Tidings should reach.
+ * A row in the table of {@code --goals}. Only the JSON report shows its ratio, for scripts that read it.
  *
  * @param row name in the table of goals
  * @param result name of the {@link ScenarioResult} with the rounds

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the goals as one table. */
+/** Prints the main ratios as one table. */
 public record GoalTable(List<Standing> standings) {
     private static final String NONE = "–";
     private static final double NANOS_PER_MICRO = 1e3;
@@ -18,7 +18,6 @@ public record GoalTable(List<Standing> standings) {
             "release",
             "now",
             "now to release",
-            "goal",
             "CPU µs/message",
             "round trips");
 
@@ -26,7 +25,7 @@ public record GoalTable(List<Standing> standings) {
     public String text(boolean colours) {
         return String.join(
                 System.lineSeparator(),
-                "goals: rates as ratios to the baseline, so more is better. Medians, their range in brackets.",
+                "Rates as ratios to the baseline, so more is better. Medians, their range in brackets.",
                 "CPU time and round trips: baseline / best other / release / now.",
                 "",
                 new Table(TITLES, standings.stream().map(GoalTable::row).toList()).text(colours));
@@ -43,7 +42,6 @@ public record GoalTable(List<Standing> standings) {
                 release == null ? NONE : ResultTable.ranged(release.ratio()),
                 ResultTable.ranged(standing.now().ratio()),
                 ResultTable.ranged(standing.toRelease()),
-                ResultTable.number(standing.goal()) + (standing.met() ? " met" : " missed"),
                 ofEach(standing, entry -> ResultTable.median(entry.cpuNanos(), NANOS_PER_MICRO)),
                 ofEach(standing, entry -> ResultTable.median(entry.roundTrips(), 1)));
     }

@@ -33,7 +33,7 @@ public record Machine(String cpu, int cpus, long memoryBytes, String os, String 
                 new Versions(
                         tidings(),
                         mavenVersion("amqp-client"),
-                        mavenVersion("perf-test"),
+                        UNKNOWN,
                         manifestVersion(RabbitTemplate.class),
                         rabbitMq));
     }
@@ -44,9 +44,8 @@ public record Machine(String cpu, int cpus, long memoryBytes, String os, String 
                 System.lineSeparator(),
                 cpu + ", " + cpus + " CPUs, " + Math.round(memoryBytes / (double) (1 << 30)) + " GiB, " + os,
                 jdk,
-                "Tidings " + versions.tidings() + ", amqp-client " + versions.amqpClient() + ", PerfTest "
-                        + versions.perfTest() + ", Spring AMQP " + versions.springAmqp() + ", RabbitMQ "
-                        + versions.rabbitMq());
+                "Tidings " + versions.tidings() + ", amqp-client " + versions.amqpClient() + ", Spring AMQP "
+                        + versions.springAmqp() + ", RabbitMQ " + versions.rabbitMq());
     }
 
     private static String system() {
@@ -68,7 +67,6 @@ public record Machine(String cpu, int cpus, long memoryBytes, String os, String 
         return version == null ? UNKNOWN : version;
     }
 
-    /** Reads the version from the jar, because PerfTest's classes are on the class path only at run time. */
     private static String mavenVersion(String artifact) {
         var place = "/META-INF/maven/com.rabbitmq/" + artifact + "/pom.properties";
         try (var file = ConnectionFactory.class.getResourceAsStream(place)) {
@@ -93,6 +91,6 @@ public record Machine(String cpu, int cpus, long memoryBytes, String os, String 
         }
     }
 
-    /** Versions of the measured software. */
+    /** Versions of the measured software. {@code perfTest} is always unknown; it is a released JSON key. */
     record Versions(String tidings, String amqpClient, String perfTest, String springAmqp, String rabbitMq) {}
 }

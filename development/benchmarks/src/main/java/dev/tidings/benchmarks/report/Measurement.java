@@ -61,11 +61,6 @@ public record Measurement(
                 UNKNOWN);
     }
 
-    /** Returns a measurement with number and time only. */
-    public static Measurement ofRate(long messages, long nanos) {
-        return new Measurement(messages, nanos, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
-    }
-
     /** Returns a measurement of a program that tells only number and time. */
     public static Measurement ofProgram(long messages, long nanos, long cpuNanos, long roundTrips) {
         return new Measurement(

@@ -1,189 +1,167 @@
 package dev.tidings.benchmarks.report;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.awt.Color;
-import java.awt.Font;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.tidings.benchmarks.report.ScenarioResult.Compared;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.knowm.xchart.CategoryChart;
-import org.knowm.xchart.CategoryChartBuilder;
-import org.knowm.xchart.CategorySeries.CategorySeriesRenderStyle;
-import org.knowm.xchart.VectorGraphicsEncoder;
-import org.knowm.xchart.VectorGraphicsEncoder.VectorGraphicsFormat;
-import org.knowm.xchart.style.Styler.LegendLayout;
-import org.knowm.xchart.style.Styler.LegendPosition;
-import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/**
- * Plots the contenders' rates relative to the baseline as SVG, with a group of bars for each scenario.
- *
- * <p>XChart's error bars are symmetric, but a median is rarely in the middle of its range. The ranges are therefore a
- * separate series around their middles. Each bar is a category, so that its error bar is drawn at the same place.
- */
+/** Draws the contenders' rates as SVG: a group of bars for each scenario, with a line at the baseline. */
 public final class RatioPlot {
+    private static final String TITLE = "Messages a second, as a ratio to the baseline: more is better";
 
-    private static final int HEIGHT = 480;
-    private static final int BAR_WIDTH = 72;
-    private static final int MARGINS = 160;
-    private static final int LEAST_WIDTH = 640;
-    private static final String TITLE = "Messages a second, beside the baseline";
-    private static final Color INK = new Color(0x33, 0x33, 0x33);
-    private static final Color GRID = new Color(0xdd, 0xdd, 0xdd);
+    private static final int WIDTH = 980;
+    private static final int LEFT = 230;
+    private static final int AXIS = 430;
+    private static final int FIGURES = LEFT + AXIS + 50;
+    private static final int TOP = 80;
+    private static final int BAR = 17;
+    private static final int PADDING = 9;
+    private static final int MARGIN = 16;
 
-    /** Colours that colour-blind readers can distinguish (Okabe and Ito). */
-    private static final Color[] COLOURS = {
-        new Color(0x00, 0x72, 0xb2),
-        new Color(0x99, 0x99, 0x99),
-        new Color(0xe6, 0x9f, 0x00),
-        new Color(0x00, 0x9e, 0x73),
-        new Color(0xcc, 0x79, 0xa7)
-    };
+    private static final String BLUE = "#0072b2";
+    private static final String INK = "#333333";
+    private static final String FAINT = "#666666";
+    private static final String GRID = "#e4e4e4";
 
-    private final List<Bar> bars = new ArrayList<>();
-    private final List<String> descriptions = new ArrayList<>();
+    private final List<ScenarioResult> outcomes;
+    private final String conditions;
+    private final double step;
+    private final double end;
 
-    /** Uses only outcomes that compare rates. */
-    public RatioPlot(List<ScenarioResult> outcomes) {
-        for (var outcome : outcomes) addGroup(outcome);
+    /** @param conditions one line below the title */
+    public RatioPlot(List<ScenarioResult> outcomes, String conditions) {
+        this.outcomes =
+                outcomes.stream().filter(outcome -> !bars(outcome).isEmpty()).toList();
+        this.conditions = conditions;
+        double most = 1;
+        for (var outcome : outcomes)
+            for (var bar : bars(outcome)) most = Math.max(most, bar.ratio().median());
+        this.step = most <= 4 ? 0.5 : Math.ceil(most / 8);
+        this.end = (Math.floor(most / step) + 1) * step;
+    }
+
+    private record Bar(String label, Spread ratio) {}
+
+    /** Returns no bars for latencies, or without a baseline. */
+    private static List<Bar> bars(ScenarioResult outcome) {
+        var baseline = outcome.named(outcome.baseline()).orElse(null);
+        if (baseline == null || outcome.compared() == Compared.P50 || outcome.compared() == Compared.P99)
+            return List.of();
+        var bars = new ArrayList<Bar>();
+        for (var series : outcome.series()) {
+            var ratio = Figures.rates(series, baseline);
+            if (ratio != null) bars.add(new Bar(series.contender(), ratio));
+        }
+        return bars;
     }
 
     /** Returns whether there is nothing to plot. */
     public boolean isEmpty() {
-        return bars.isEmpty();
+        return outcomes.isEmpty();
     }
 
     public String svg() {
-        var svg = new ByteArrayOutputStream();
-        try {
-            VectorGraphicsEncoder.saveVectorGraphic(chart(), svg, VectorGraphicsFormat.SVG);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        int bottom = TOP + outcomes.stream().mapToInt(RatioPlot::height).sum();
+        var svg = new StringBuilder();
+        svg.append(String.format(
+                Locale.ROOT,
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %1$d %2$d\" width=\"%1$d\" height=\"%2$d\""
+                        + " font-family=\"sans-serif\" font-size=\"12\">%n<title>%3$s</title>%n",
+                WIDTH,
+                bottom + 2 * MARGIN,
+                TITLE));
+        svg.append(rectangle(0, 0, WIDTH, bottom + 2 * MARGIN, "#ffffff"));
+        svg.append(text(MARGIN, 28, INK, "font-size=\"16\" font-weight=\"bold\"", TITLE));
+        svg.append(text(MARGIN, 48, FAINT, "", conditions));
+        for (int tick = 0; tick * step <= end; tick++) {
+            double x = x(tick * step);
+            svg.append(line(x, TOP, x, bottom, GRID, 1));
+            svg.append(text(
+                    x,
+                    bottom + MARGIN,
+                    FAINT,
+                    "text-anchor=\"middle\"",
+                    String.format(Locale.ROOT, "%.1f", tick * step)));
         }
-        return described(svg.toString(UTF_8));
-    }
-
-    /** Adds a text for readers who cannot see the plot, because XChart draws letters as shapes. */
-    private String described(String svg) {
-        int content = svg.indexOf('>', svg.indexOf("<svg")) + 1;
-        var text = "<title>" + TITLE + "</title><desc>" + escaped(String.join("; ", descriptions)) + "</desc>";
-        return svg.substring(0, content) + text + svg.substring(content);
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;");
-    }
-
-    private void addGroup(ScenarioResult outcome) {
-        if (outcome.compared() != ScenarioResult.Compared.RATE) return;
-        var group = new ArrayList<Bar>();
-        for (var series : outcome.series()) {
-            var ratio = Figures.of(series, outcome).ratio();
-            if (ratio != null) group.add(new Bar("", series.contender(), ratio));
+        int top = TOP;
+        for (var outcome : outcomes) {
+            svg.append(row(outcome, top));
+            top += height(outcome);
         }
-        if (group.isEmpty()) return;
-        if (!bars.isEmpty()) bars.add(Bar.GAP);
-        var heading = outcome.scenario() + " (" + outcome.baseline() + " = 1)";
-        descriptions.add(heading + ": " + group.stream().map(Bar::description).collect(Collectors.joining(", ")));
-        int middle = (group.size() - 1) / 2;
-        group.set(middle, group.get(middle).under(heading));
-        bars.addAll(group);
+        svg.append(line(x(1), TOP - 4, x(1), bottom, INK, 1));
+        svg.append(text(x(1), TOP - 8, INK, "text-anchor=\"middle\"", "baseline"));
+        return svg.append("</svg>\n").toString();
     }
 
-    private CategoryChart chart() {
-        var chart = new CategoryChartBuilder()
-                .width(Math.max(LEAST_WIDTH, MARGINS + BAR_WIDTH * bars.size()))
-                .height(HEIGHT)
-                .title(TITLE)
-                .yAxisTitle("ratio: median and range of the rounds")
-                .build();
-        style(chart);
-        var labels = labels();
-        var contenders = new LinkedHashSet<String>();
-        for (var bar : bars) if (bar.ratio() != null) contenders.add(bar.contender());
-        for (var contender : contenders)
-            chart.addSeries(
-                    contender,
-                    labels,
-                    bars.stream().map(bar -> bar.median(contender)).toList());
-        addRanges(chart, labels);
-        return chart;
+    /** Leaves room for the two lines of the label. */
+    private static int height(ScenarioResult outcome) {
+        return Math.max(2, bars(outcome).size()) * BAR + 2 * PADDING;
     }
 
-    private void addRanges(CategoryChart chart, List<String> labels) {
-        chart.addSeries(
-                        "range",
-                        labels,
-                        bars.stream().map(Bar::middle).toList(),
-                        bars.stream().map(Bar::reach).toList())
-                .setChartCategorySeriesRenderStyle(CategorySeriesRenderStyle.Scatter)
-                .setMarker(SeriesMarkers.NONE)
-                .setShowInLegend(false);
-    }
-
-    /** Makes the labels unique, as categories must be: empty labels get different numbers of blanks. */
-    private List<String> labels() {
-        var labels = new ArrayList<String>();
-        for (var bar : bars) labels.add(bar.label().isEmpty() ? " ".repeat(labels.size() + 1) : bar.label());
-        return labels;
-    }
-
-    private static void style(CategoryChart chart) {
-        var styler = chart.getStyler();
-        styler.setOverlapped(true).setAvailableSpaceFill(0.85);
-        styler.setLabelsVisible(true).setLabelsPosition(0.1).setLabelsFont(font(Font.PLAIN, 13));
-        styler.setYAxisMin(0.0).setYAxisDecimalPattern("0.00").setErrorBarsColor(INK);
-        styler.setPlotGridVerticalLinesVisible(false)
-                .setPlotGridLinesColor(GRID)
-                .setAxisTickMarkLength(0);
-        styler.setAxisTitleFont(font(Font.PLAIN, 13)).setAxisTickLabelsFont(font(Font.PLAIN, 13));
-        styler.setChartTitleFont(font(Font.BOLD, 16)).setLegendFont(font(Font.PLAIN, 13));
-        styler.setLegendPosition(LegendPosition.OutsideS).setLegendLayout(LegendLayout.Horizontal);
-        styler.setChartBackgroundColor(Color.WHITE)
-                .setPlotBackgroundColor(Color.WHITE)
-                .setSeriesColors(COLOURS);
-        styler.setPlotBorderVisible(false).setLegendBorderColor(Color.WHITE).setChartFontColor(INK);
-    }
-
-    private static Font font(int style, int size) {
-        return new Font(Font.SANS_SERIF, style, size);
-    }
-
-    /** @param ratio null for the gap between two groups */
-    private record Bar(
-            String label, String contender, @Nullable Spread ratio) {
-
-        static final Bar GAP = new Bar("", "", null);
-
-        Bar under(String text) {
-            return new Bar(text, contender, ratio);
+    private String row(ScenarioResult outcome, int top) {
+        int middle = top + height(outcome) / 2;
+        var svg = new StringBuilder(line(MARGIN, top, WIDTH - MARGIN, top, GRID, 1));
+        svg.append(text(MARGIN, middle - 2, INK, "font-size=\"14\" font-weight=\"bold\"", outcome.scenario()));
+        svg.append(text(MARGIN, middle + 14, FAINT, "", "1 = " + outcome.baseline()));
+        var bars = bars(outcome);
+        int y = middle - bars.size() * BAR / 2;
+        for (var bar : bars) {
+            svg.append(bar(bar, y));
+            y += BAR;
         }
+        return svg.toString();
+    }
 
-        @Nullable
-        Double median(String wanted) {
-            return ratio != null && contender.equals(wanted) ? (Double) ratio.median() : null;
-        }
+    private String bar(Bar bar, int top) {
+        var ratio = bar.ratio();
+        double middle = top + BAR / 2.0;
+        return rectangle(LEFT, top + 1, x(ratio.median()) - LEFT, BAR - 2, BLUE)
+                + line(x(ratio.min()), middle, x(ratio.max()), middle, INK, 1)
+                + text(FIGURES - 8, middle + 4, INK, "text-anchor=\"end\"", number(ratio.median()))
+                + text(FIGURES, middle + 4, INK, "", bar.label());
+    }
 
-        String description() {
-            if (ratio == null) return "";
-            return String.format(
-                    Locale.ROOT, "%s %.2f (%.2f–%.2f)", contender, ratio.median(), ratio.min(), ratio.max());
-        }
+    /** The range of a noisy row ends at the edge, so that it does not shrink all bars. */
+    private double x(double ratio) {
+        return LEFT + AXIS * Math.min(ratio, end) / end;
+    }
 
-        /** A gap has a value far below the plot, so that its error bar is not visible. */
-        double middle() {
-            return ratio == null ? -1 : (ratio.min() + ratio.max()) / 2;
-        }
+    private static String rectangle(double x, double y, double width, double height, String colour) {
+        return String.format(
+                Locale.ROOT,
+                "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"%s\"/>%n",
+                x,
+                y,
+                width,
+                height,
+                colour);
+    }
 
-        double reach() {
-            return ratio == null ? 0 : (ratio.max() - ratio.min()) / 2;
-        }
+    private static String line(double x1, double y1, double x2, double y2, String colour, int width) {
+        return String.format(
+                Locale.ROOT,
+                "<path d=\"M%.1f %.1fL%.1f %.1f\" stroke=\"%s\" stroke-width=\"%d\"/>%n",
+                x1,
+                y1,
+                x2,
+                y2,
+                colour,
+                width);
+    }
+
+    private static String text(double x, double y, String colour, String attributes, String text) {
+        var escaped = text.replace("&", "&amp;").replace("<", "&lt;");
+        return String.format(
+                Locale.ROOT,
+                "<text x=\"%.1f\" y=\"%.1f\" fill=\"%s\" %s>%s</text>%n",
+                x,
+                y,
+                colour,
+                attributes,
+                escaped);
+    }
+
+    private static String number(double ratio) {
+        return String.format(Locale.ROOT, "%.2f", ratio);
     }
 }

@@ -115,7 +115,7 @@ public final class ResultTable {
     }
 
     /** Rounds to three significant digits, but keeps all digits before the point. */
-    static String number(double value) {
+    private static String number(double value) {
         int decimals = value >= 100 ? 0 : value >= 10 ? 1 : value >= 0.1 || value == 0 ? 2 : 4;
         return String.format(Locale.ROOT, "%,." + decimals + "f", value);
     }

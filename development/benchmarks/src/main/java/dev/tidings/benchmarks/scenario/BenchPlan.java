@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param rows number of rows in the tables of the scenario console
  * @param mostWarmUp the most turns of one contender that do not count
  * @param delay time that a proxy adds to each round trip to the database; null for no proxy
- * @param goalsOnly whether to leave out the contenders and phases that the table of goals does not show
  */
 public record BenchPlan(
         double seconds,
@@ -30,8 +29,7 @@ public record BenchPlan(
         @Nullable Path release,
         int rows,
         int mostWarmUp,
-        @Nullable Duration delay,
-        boolean goalsOnly) {
+        @Nullable Duration delay) {
 
     public static final int USUAL_BACKLOG = 1_000_000;
     public static final int USUAL_ROWS = 5_000_000;
@@ -40,9 +38,6 @@ public record BenchPlan(
 
     /** With fewer, some pages of the console would be empty. */
     private static final int FEWEST_ROWS = 10_000;
-
-    /** The name of the earlier release in results. */
-    static final String PREVIOUS = "previous release";
 
     public BenchPlan {
         if (!(seconds > 0) || Double.isInfinite(seconds))
@@ -61,23 +56,20 @@ public record BenchPlan(
     }
 
     public BenchPlan(double seconds, int rounds, int backlog, double heldSeconds) {
-        this(seconds, rounds, backlog, heldSeconds, null, 0, null, USUAL_ROWS, USUAL_MOST_WARM_UP, null, false);
+        this(seconds, rounds, backlog, heldSeconds, null, 0, null, USUAL_ROWS, USUAL_MOST_WARM_UP, null);
     }
 
     /** Returns this plan with a shorter warm-up, for a run whose figures nobody reads. */
     public BenchPlan warmedAtMost(int turns) {
-        return new BenchPlan(
-                seconds, rounds, backlog, heldSeconds, database, keys, release, rows, turns, delay, goalsOnly);
+        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, release, rows, turns, delay);
     }
 
     public BenchPlan withRows(int count) {
-        return new BenchPlan(
-                seconds, rounds, backlog, heldSeconds, database, keys, release, count, mostWarmUp, delay, goalsOnly);
+        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, release, count, mostWarmUp, delay);
     }
 
     public BenchPlan withDelay(Duration added) {
-        return new BenchPlan(
-                seconds, rounds, backlog, heldSeconds, database, keys, release, rows, mostWarmUp, added, goalsOnly);
+        return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, release, rows, mostWarmUp, added);
     }
 
     /** Returns the class path for the workers of the earlier release; empty if there is none. */

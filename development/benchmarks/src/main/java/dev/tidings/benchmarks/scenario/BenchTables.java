@@ -71,19 +71,11 @@ final class BenchTables {
             Schemas.READER,
             Schemas.PREVIOUS + Schemas.SCHEMA,
             Schemas.PREVIOUS + Schemas.READER,
-            Schemas.LADEN_READER,
-            Schemas.FEW_EVENTS,
-            Schemas.MORE_EVENTS,
-            Schemas.MOST_EVENTS,
             "bare",
             "bench",
             Schemas.EVENTUATE,
-            Schemas.DBOS,
-            Schemas.NAMASTACK,
-            Schemas.NAMASTACK_DEFAULTS,
             Schemas.GRUELBOX,
-            Schemas.AXON,
-            Schemas.PEKKO);
+            Schemas.AXON);
 
     private BenchTables() {}
 
@@ -98,9 +90,7 @@ final class BenchTables {
         database.execute(ACCOUNT);
         database.execute(PROGRESS);
         database.execute(EVENTUATE_TABLES);
-        for (var peer : new String[] {
-            Schemas.NAMASTACK, Schemas.NAMASTACK_DEFAULTS, Schemas.GRUELBOX, Schemas.DBOS, Schemas.AXON, Schemas.PEKKO
-        }) database.execute("create schema " + peer);
+        for (var peer : List.of(Schemas.GRUELBOX, Schemas.AXON)) database.execute("create schema " + peer);
         for (var schema : List.of(Schemas.SCHEMA, Schemas.READER)) database.addToday(schema);
     }
 

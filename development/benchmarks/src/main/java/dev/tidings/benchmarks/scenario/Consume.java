@@ -35,9 +35,8 @@ public final class Consume implements Scenario {
 
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
-        var libraries = plan.goalsOnly() ? Library.MAIN : Library.COMPARED;
         try (var stage = Stage.open();
-                var crew = Crew.of(libraries, Place.of(stage.uri()))
+                var crew = Crew.of(Library.COMPARED, Place.of(stage.uri()))
                         .withPrevious(List.of(Library.TIDINGS), Place.of(stage.uri()), plan);
                 var filler = TidingsContender.at(stage.uri())) {
             var competitors = new ArrayList<Competitor>();
@@ -46,14 +45,6 @@ public final class Consume implements Scenario {
                 competitors.add(new Competitor(
                         member.name(), worker.consuming(), turn(member.library(), worker, stage, filler, plan)));
             }
-            var perfTest = new PerfTest(stage.uri());
-            if (!plan.goalsOnly())
-                competitors.add(new Competitor(PerfTest.NAME, perfTest.consuming(), () -> {
-                    fill(filler, plan.seconds() + PerfTest.WARM_UP_SECONDS);
-                    var measured = perfTest.consume();
-                    stage.purge();
-                    return measured;
-                }));
             var explanation = description() + "; " + Load.BODY_BYTES + " bytes, prefetch " + Load.IN_FLIGHT
                     + ", from one quorum queue that was filled before.";
             return List.of(ScenarioResult.ofRates(

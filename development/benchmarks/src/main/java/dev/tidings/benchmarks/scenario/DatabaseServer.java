@@ -4,11 +4,10 @@ import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import org.springframework.util.FileSystemUtils;
 
 /** The PostgreSQL server for a benchmark: a private or a given one. */
 interface DatabaseServer extends AutoCloseable {
@@ -64,19 +63,7 @@ interface DatabaseServer extends AutoCloseable {
         @Override
         public void close() {
             server.close();
-            try (var files = Files.walk(directory)) {
-                files.sorted(Comparator.reverseOrder()).forEach(Private::delete);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        private static void delete(Path file) {
-            try {
-                Files.deleteIfExists(file);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            FileSystemUtils.deleteRecursively(directory.toFile());
         }
     }
 

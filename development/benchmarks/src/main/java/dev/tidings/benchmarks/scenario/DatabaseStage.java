@@ -27,22 +27,6 @@ final class DatabaseStage implements AutoCloseable {
                'urn:tidings:benchmarks', '%s', clock_timestamp(), 'application/cloudevents+json', bench.rising_id(), %s
           from (select %s + g as i from generate_series(1, %s) g) n""".formatted(64 * 156, Load.EXCHANGE, Load.ROUTING_KEY, Load.ROUTING_KEY, bodyOf(), "?", "?");
 
-    private static final String LADE =
-            """
-        insert into laden_reader.scheduled
-               (source, message_id, due_at, lane, subject, must_route, exchange, routing_key, type, time, content_type,
-                correlation_id, body)
-        select 'urn:tidings:benchmarks', bench.rising_id(), clock_timestamp() + interval '1 day', i %% 64, 's' || i, false, '%1$s',
-               '%2$s', '%2$s', clock_timestamp(), 'application/cloudevents+json', bench.rising_id(), %3$s
-          from generate_series(1, %4$d) i;
-        insert into laden_reader.unhandled
-               (queue, state, source, message_id, time, type, subject, correlation_id, blocks, due_at, attempts, ended,
-                first_failure, last_failure, reason, detail, exchange, routing_key, properties, body)
-        select '%5$s', 'RETRY', 'urn:tidings:benchmarks', bench.rising_id(), clock_timestamp(), '%2$s', 's' || i, bench.rising_id(),
-               false, clock_timestamp() + interval '1 day', 1, 1, clock_timestamp(), clock_timestamp(), 'handler-failed', '',
-               '%1$s', '%2$s', '{}', %3$s
-          from generate_series(1, %4$d) i""".formatted(Load.EXCHANGE, Load.ROUTING_KEY, bodyOf(), Schemas.LADEN_WITH, Load.QUEUE);
-
     private final DatabaseServer server;
     private final HikariDataSource pool;
     private final List<String> schemas = new CopyOnWriteArrayList<>(BenchTables.SCHEMAS);
@@ -174,45 +158,9 @@ final class DatabaseStage implements AutoCloseable {
         for (var table : tables) execute("vacuum (analyze) " + table);
     }
 
-    /** Creates {@link Schemas#LADEN_READER}. */
-    void lade() throws SQLException {
-        migrateReader(Schemas.LADEN_READER);
-        execute(LADE);
-        tidy(Schemas.LADEN_READER + ".scheduled", Schemas.LADEN_READER + ".unhandled");
-    }
-
     /** @param function PostgreSQL function that returns the size of a table */
     long bytes(String function, String table) throws SQLException {
         return Long.parseLong(text("select " + function + "('" + table + "')"));
-    }
-
-    /**
-     * Creates an event store with ten events per stream. As in real systems, streams grow at the same time, here a
-     * thousand of them.
-     */
-    void growEvents(String schema, int events) throws SQLException {
-        execute(Migrations.script(schema));
-        execute("""
-                insert into %1$s.event (position, stream_type, stream_id, version, id, source, type, dataschema, time, correlation_id, data)
-                select nextval('%1$s.event_position'), 'measured', i / 10000 * 1000 + i %% 1000, i %% 10000 / 1000 + 1, bench.rising_id(),
-                       'urn:tidings:benchmarks', 'bench.measured', 'urn:tidings:schema:bench.measured:1.0.0', clock_timestamp(), bench.rising_id(),
-                       '{"orderId":"018f5a3e-0000-7000-8000-000000000000","sentAt":0,"filler":"' || repeat('x', 534) || '"}'
-                  from generate_series(0, %2$d - 1) i;
-                insert into %1$s.event_stream (type, id, version) select 'measured', i, 10 from generate_series(0, %2$d / 10 - 1) i
-                """.formatted(schema, events));
-        tidy(schema + ".event", schema + ".event_stream");
-    }
-
-    /** Deletes the events that were appended after {@link #growEvents}. */
-    void shrinkEvents(String schema) throws SQLException {
-        execute("delete from %1$s.event where version > 10; update %1$s.event_stream set version = 10"
-                .formatted(schema));
-        tidy(schema + ".event", schema + ".event_stream");
-    }
-
-    private void migrateReader(String schema) throws SQLException {
-        execute(Migrations.script(schema));
-        addToday(schema);
     }
 
     void addToday(String schema) throws SQLException {

@@ -17,17 +17,11 @@ import java.util.Objects;
 /** Measures how fast events of committed transactions are published. */
 public final class OutboxRate implements Scenario {
 
-    private static final List<Library> LIBRARIES = List.of(
-            Library.OUTBOX, Library.BARE_OUTBOX, Library.NAMASTACK, Library.NAMASTACK_DEFAULTS, Library.GRUELBOX);
-
-    /** Transaction Outbox is the fastest of the other libraries. */
-    private static final List<Library> MAIN = List.of(Library.OUTBOX, Library.BARE_OUTBOX, Library.GRUELBOX);
+    private static final List<Library> LIBRARIES = List.of(Library.OUTBOX, Library.BARE_OUTBOX, Library.GRUELBOX);
 
     private static final Map<Library, String> TABLES = Map.of(
             Library.OUTBOX, "tidings.outbox",
             Library.BARE_OUTBOX, "bare.outbox",
-            Library.NAMASTACK, Schemas.NAMASTACK + ".outbox_record",
-            Library.NAMASTACK_DEFAULTS, Schemas.NAMASTACK_DEFAULTS + ".outbox_record",
             Library.GRUELBOX, Schemas.GRUELBOX + ".txno_outbox");
 
     @Override
@@ -54,7 +48,7 @@ public final class OutboxRate implements Scenario {
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan);
                 var stage = Stage.open();
-                var crew = Crew.of(plan.goalsOnly() ? MAIN : LIBRARIES, database.place(stage.uri()))
+                var crew = Crew.of(LIBRARIES, database.place(stage.uri()))
                         .withPrevious(List.of(Library.OUTBOX), database.place(stage.uri()), plan)) {
             var turns = new Turns(plan, stage, database);
             var competitors = new ArrayList<Competitor>();

@@ -16,6 +16,7 @@ public final class PostgresBacklog implements Scenario {
 
     private static final String SHORT = "short_queue";
     private static final String LONG = "long_queue";
+    private static final int LONGEST_TURN = 10_000;
 
     @Override
     public String name() {
@@ -29,15 +30,14 @@ public final class PostgresBacklog implements Scenario {
 
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
-        int turn = Math.min(Backlog.SMALL, Math.ceilDiv(plan.backlog(), 10));
+        int turn = Math.min(LONGEST_TURN, Math.ceilDiv(plan.backlog(), 10));
         try (var database = DatabaseStage.open(plan);
                 var few = WorkerProcess.start(Library.POSTGRES_QUEUE, database.queues(SHORT));
                 var many = WorkerProcess.start(Library.POSTGRES_QUEUE, database.queues(LONG))) {
             var baseline = competitor(database, SHORT, few, turn, turn);
             return List.of(ScenarioResult.ofRates(
                     name(),
-                    description() + ". A turn handles the first " + turn + " messages. Goal: above 0.7. "
-                            + database.settings() + ".",
+                    description() + ". A turn handles the first " + turn + " messages. " + database.settings() + ".",
                     baseline.name(),
                     new Rounds(this, plan)
                             .of(List.of(baseline, competitor(database, LONG, many, plan.backlog(), turn)))));

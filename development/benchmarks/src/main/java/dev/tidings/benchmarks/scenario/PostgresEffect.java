@@ -70,14 +70,14 @@ public final class PostgresEffect implements Scenario {
                 ScenarioResult.ofRates(
                         name(),
                         description() + ". The load of commit-to-effect in one JVM; the baseline is the fastest other"
-                                + " contender. Goal: at least 1.5. "
+                                + " contender. "
                                 + turns.database().settings() + ".",
                         best.contender(),
                         rates),
                 ScenarioResult.ofMedians(
                         name() + " latency",
                         half + " events a second, half of the lowest rate: from when a transaction was due until its"
-                                + " effect has committed. Goal: at most 2.",
+                                + " effect has committed.",
                         Library.MODULITH_ALONE.label(),
                         latencies));
     }

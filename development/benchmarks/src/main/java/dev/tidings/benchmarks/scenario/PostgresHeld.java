@@ -14,6 +14,8 @@ import java.util.Locale;
 /** Measures commit to effect while a forgotten transaction keeps the deleted rows of outbox and queues. */
 public final class PostgresHeld implements Scenario {
 
+    private static final int MOST_PER_SECOND = 800;
+
     @Override
     public String name() {
         return "postgres-held";
@@ -41,7 +43,7 @@ public final class PostgresHeld implements Scenario {
             held.setAutoCommit(false);
             held.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             statement.execute("select pg_current_xact_id()");
-            int perSecond = Math.clamp((long) (CommitToEffect.medianRate(before) / 2), 1, HeldSnapshot.PER_SECOND);
+            int perSecond = Math.clamp((long) (CommitToEffect.medianRate(before) / 2), 1, MOST_PER_SECOND);
             ProgressLine.tell(this, "holding a transaction for " + plan.heldSeconds() + " s");
             var steady = turns.take(worker, new Pace(plan.heldSeconds(), perSecond), false);
             var aged = String.format(
@@ -57,7 +59,7 @@ public final class PostgresHeld implements Scenario {
 
             return List.of(ScenarioResult.ofRates(
                     name(),
-                    description() + ". Goal: above 0.7. " + database.settings() + ".",
+                    description() + ". " + database.settings() + ".",
                     before.contender(),
                     List.of(before, during)));
         }

@@ -43,7 +43,7 @@ public final class PostgresIdle implements Scenario {
                             "transport", "", () -> DatabaseCpu.during(database, () -> idle(plan, fleet)))));
             var explanation = String.format(
                     Locale.ROOT,
-                    "%s. A message is a statement of the transport. Goal: at most 5 a second. CPU times include the"
+                    "%s. A message is a statement of the transport. CPU times include the"
                             + " store, which runs %.1f more statements a second. The service has %d MB of heap after a"
                             + " collection with %s, and starts in %.1f s. %s.",
                     description(),

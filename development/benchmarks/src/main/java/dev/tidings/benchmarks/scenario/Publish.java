@@ -31,19 +31,11 @@ public final class Publish implements Scenario {
 
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
-        var libraries = plan.goalsOnly() ? Library.MAIN : Library.COMPARED;
         try (var stage = Stage.open();
-                var crew = Crew.of(libraries, Place.of(stage.uri()))
+                var crew = Crew.of(Library.COMPARED, Place.of(stage.uri()))
                         .withPrevious(List.of(Library.TIDINGS), Place.of(stage.uri()), plan)) {
             var competitors = new ArrayList<Competitor>();
             for (var member : crew.members()) competitors.add(turns(member.name(), member.worker(), stage, plan));
-            var perfTest = new PerfTest(stage.uri());
-            if (!plan.goalsOnly())
-                competitors.add(new Competitor(PerfTest.NAME, perfTest.publishing(), () -> {
-                    var measured = perfTest.publish(plan.seconds());
-                    stage.purge();
-                    return measured;
-                }));
             var explanation = description() + "; " + Load.BODY_BYTES + " bytes, persistent, " + Load.IN_FLIGHT
                     + " in flight, into one quorum queue.";
             return List.of(ScenarioResult.ofRates(

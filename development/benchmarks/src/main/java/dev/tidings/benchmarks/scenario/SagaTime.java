@@ -12,11 +12,11 @@ import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares a saga with handlers that send the same messages, and with other engines. */
+/** Compares a saga with handlers that send the same messages, and with Eventuate. */
 public final class SagaTime implements Scenario {
 
     private static final Library BASELINE = Library.HOPS;
-    private static final List<Library> LIBRARIES = List.of(Library.SAGA, BASELINE, Library.EVENTUATE, Library.DBOS);
+    private static final List<Library> LIBRARIES = List.of(Library.SAGA, BASELINE, Library.EVENTUATE);
 
     @Override
     public String name() {

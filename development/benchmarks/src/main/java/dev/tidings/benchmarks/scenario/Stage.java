@@ -20,9 +20,6 @@ final class Stage implements AutoCloseable {
 
     private static final long LARGE_LOG = 8L << 30;
 
-    /** Name and password of a user who lacks a permission. */
-    private static final String RESTRICTED = "restricted";
-
     private final RabbitNode node;
     private final Connection connection;
     private final Channel channel;
@@ -60,17 +57,6 @@ final class Stage implements AutoCloseable {
 
     URI uri() {
         return node.uri();
-    }
-
-    /**
-     * Declares an exchange, and returns the address for a user who may do everything except publish to it. Call it
-     * once.
-     */
-    URI forbidding(String exchange) throws IOException {
-        channel.exchangeDeclare(exchange, BuiltinExchangeType.TOPIC, true);
-        node.ctl("add_user", RESTRICTED, RESTRICTED);
-        node.ctl("set_permissions", RESTRICTED, ".*", "^(?!" + exchange.replace(".", "\\.") + "$).*", ".*");
-        return URI.create("amqp://" + RESTRICTED + ":" + RESTRICTED + "@127.0.0.1:" + node.port());
     }
 
     /** Creates a virtual host, for contenders whose queues have the same names as those of others. */

@@ -2,8 +2,10 @@ package dev.tidings.benchmarks.contender;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release-tools")
 class WaitingHandlerTest {
 
     @Test

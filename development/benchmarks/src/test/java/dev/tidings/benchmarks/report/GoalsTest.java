@@ -1,14 +1,13 @@
 package dev.tidings.benchmarks.report;
 
 import static dev.tidings.benchmarks.report.Outcomes.series;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
 import java.util.List;
-import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release-tools")
 class GoalsTest {
 
     private static final ScenarioResult CONSUME = ScenarioResult.ofRates(
@@ -44,32 +43,13 @@ class GoalsTest {
     @Test
     void the_best_other_library_is_never_tidings() {
         assertThat(row("consume"))
-                .containsSubsequence("client: 1,000", "<fast> & co: 2.00", "3.00 (", "1.50 (", "0.50 (", "2.00 missed");
+                .containsSubsequence("client: 1,000", "<fast> & co: 2.00", "3.00 (", "1.50 (", "0.50 (");
         assertThat(STANDINGS.getLast().other()).isNull();
     }
 
     @Test
     void a_time_becomes_a_rate_so_that_more_is_better_in_each_row() {
-        assertThat(row("saga")).containsSubsequence("0.60 (", "1.20 (", "2.00 (", "1.00 met", "12.0 / – / 12.0 / 12.0");
-    }
-
-    @Test
-    void the_plot_shows_losses_and_keeps_names_as_text() throws Exception {
-        var svg = new GoalPlot(STANDINGS, "one round").svg();
-
-        var document = DocumentBuilderFactory.newInstance()
-                .newDocumentBuilder()
-                .parse(new ByteArrayInputStream(svg.getBytes(UTF_8)));
-        assertThat(document.getDocumentElement().getTextContent())
-                .containsSubsequence(
-                        "one round",
-                        "consume",
-                        "<fast> & co",
-                        "3.00",
-                        "1.50",
-                        "goal 2.00 missed",
-                        "saga",
-                        "goal 1.00 met");
+        assertThat(row("saga")).containsSubsequence("0.60 (", "1.20 (", "2.00 (", "12.0 / – / 12.0 / 12.0");
     }
 
     private static String row(String name) {

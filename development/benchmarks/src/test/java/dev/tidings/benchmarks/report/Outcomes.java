@@ -24,7 +24,10 @@ public final class Outcomes {
             "startup",
             "to the first mail",
             "",
-            List.of(new Series("demo", "", List.of(Measurement.ofRate(1, 8_000_000_000L)))));
+            List.of(new Series(
+                    "demo",
+                    "",
+                    List.of(Measurement.ofProgram(1, 8_000_000_000L, Measurement.UNKNOWN, Measurement.UNKNOWN)))));
 
     private Outcomes() {}
 

@@ -3,10 +3,12 @@ package dev.tidings.benchmarks.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("release-tools")
 class ReportTest {
 
     private final Machine environment = Machine.here("3.10.8");
@@ -48,13 +50,14 @@ class ReportTest {
         assertThat(told.path("memoryBytes").asLong()).isPositive();
         assertThat(told.path("jdk").asString()).contains(Runtime.version().toString());
         assertThat(told.path("versions").path("rabbitMq").asString()).isEqualTo("3.10.8");
+        assertThat(told.path("versions").path("perfTest").asString()).isEqualTo("unknown");
     }
 
     @Test
     void an_environment_knows_the_versions_of_the_contenders() {
         var versions = environment.versions();
 
-        for (var version : List.of(versions.amqpClient(), versions.perfTest(), versions.springAmqp()))
+        for (var version : List.of(versions.amqpClient(), versions.springAmqp()))
             assertThat(version).matches("\\d+\\.\\d+\\.\\d+");
     }
 

@@ -2,8 +2,10 @@ package dev.tidings.benchmarks.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release-tools")
 class AutoConfigurationsTest {
 
     @Test
