@@ -1,14 +1,9 @@
 package dev.tidings.benchmarks;
 
 import dev.tidings.benchmarks.scenario.CommitToEffect;
-import dev.tidings.benchmarks.scenario.ConsoleCost;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
 import dev.tidings.benchmarks.scenario.EventAppends;
-import dev.tidings.benchmarks.scenario.KafkaBacklog;
-import dev.tidings.benchmarks.scenario.KafkaConsume;
-import dev.tidings.benchmarks.scenario.KafkaEffect;
-import dev.tidings.benchmarks.scenario.KafkaWaiting;
 import dev.tidings.benchmarks.scenario.MonitoringCost;
 import dev.tidings.benchmarks.scenario.Once;
 import dev.tidings.benchmarks.scenario.OutboxRate;
@@ -21,6 +16,11 @@ import dev.tidings.benchmarks.scenario.SagaTime;
 import dev.tidings.benchmarks.scenario.Scenario;
 import dev.tidings.benchmarks.scenario.Size;
 import dev.tidings.benchmarks.scenario.WaitingSagas;
+import dev.tidings.benchmarks.scenario.console.ConsoleCost;
+import dev.tidings.benchmarks.scenario.kafka.KafkaBacklog;
+import dev.tidings.benchmarks.scenario.kafka.KafkaConsume;
+import dev.tidings.benchmarks.scenario.kafka.KafkaEffect;
+import dev.tidings.benchmarks.scenario.kafka.KafkaWaiting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

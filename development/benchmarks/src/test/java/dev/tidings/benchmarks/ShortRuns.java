@@ -6,12 +6,12 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Makes runs cheap whose figures nobody reads. Their workers end before the optimising compiler could pay off. */
-final class ShortRuns implements BeforeAllCallback, AfterAllCallback {
+public final class ShortRuns implements BeforeAllCallback, AfterAllCallback {
 
     private static final String OPTIONS = "bench.options";
 
     /** Returns one round without a warm-up. A turn without a message is repeated, so no test depends on a rate. */
-    static BenchPlan of(double seconds) {
+    public static BenchPlan of(double seconds) {
         return new BenchPlan(seconds, 1, 20_000, seconds).warmedAtMost(0);
     }
 

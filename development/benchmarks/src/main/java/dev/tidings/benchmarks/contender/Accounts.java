@@ -6,7 +6,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Changes one row for each message, in turn, so that no transaction waits for another. Thread-safe. */
-final class Accounts {
+public final class Accounts {
 
     private static final String CHANGE = "update bench.account set balance = balance + 1 where id = ?";
 
@@ -15,7 +15,7 @@ final class Accounts {
             new AtomicInteger(ThreadLocalRandom.current().nextInt(Schemas.ACCOUNTS));
 
     /** Like {@link #change}, for a library whose handlers must not throw checked exceptions. */
-    void changeIn(Connection transaction) {
+    public void changeIn(Connection transaction) {
         try {
             change(transaction);
         } catch (SQLException e) {
@@ -23,7 +23,7 @@ final class Accounts {
         }
     }
 
-    void change(Connection transaction) throws SQLException {
+    public void change(Connection transaction) throws SQLException {
         try (var update = transaction.prepareStatement(CHANGE)) {
             update.setInt(1, Math.floorMod(next.getAndIncrement(), Schemas.ACCOUNTS) + 1);
             update.executeUpdate();

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** RabbitMQ's Java client with the minimum of code for confirms and acks. */
-final class BareClient implements Contender {
+public final class BareClient implements Contender {
 
     private final Connection connection;
 
@@ -24,7 +24,7 @@ final class BareClient implements Contender {
         this.connection = connection;
     }
 
-    static BareClient at(URI broker) throws Exception {
+    public static BareClient at(URI broker) throws Exception {
         var factory = new ConnectionFactory();
         factory.setUri(broker);
         return new BareClient(factory.newConnection());

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * A minimal outbox: it inserts the same columns as Tidings. One thread selects a batch, publishes it, waits for the
  * confirms and deletes the rows. It has no lanes, leases, order or JSON.
  */
-final class BareOutbox implements Contender {
+public final class BareOutbox implements Contender {
 
     private static final String INSERT = """
         insert into bare.outbox (lane, subject, must_route, exchange, routing_key, message_id, source, type, time,
@@ -44,7 +44,7 @@ final class BareOutbox implements Contender {
         this.pool = pool;
     }
 
-    static BareOutbox at(Place place) throws Exception {
+    public static BareOutbox at(Place place) throws Exception {
         var factory = new ConnectionFactory();
         factory.setUri(place.broker());
         return new BareOutbox(factory.newConnection(), place.pool(Writers.COUNT + 2));

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * limits the rate. A row counts when the listener is told of success: the message is confirmed, and the deletion of the
  * row is committed.
  */
-final class GruelboxOutbox implements Contender {
+public final class GruelboxOutbox implements Contender {
 
     /** Number of concurrent tasks, each with a connection. More tasks were not faster. */
     private static final int TASKS = 32;
@@ -40,7 +40,7 @@ final class GruelboxOutbox implements Contender {
         this.broker = broker;
     }
 
-    static GruelboxOutbox at(Place place) throws Exception {
+    public static GruelboxOutbox at(Place place) throws Exception {
         return new GruelboxOutbox(place, AwaitedPublisher.at(place.broker()));
     }
 

@@ -10,7 +10,7 @@ import dev.tidings.rabbitmq.RabbitBroker;
 /** Tidings as a consumer with the inbox, which handles each message once. */
 public final class InboxContender implements Contender {
 
-    static final int BATCH = 50;
+    public static final int BATCH = 50;
 
     /** Number of concurrent handlers that use the database. */
     public static final int CONNECTIONS = 8;
@@ -23,7 +23,7 @@ public final class InboxContender implements Contender {
     private final HikariDataSource pool;
     private final Accounts accounts = new Accounts();
 
-    InboxContender(Place place, int batch) {
+    public InboxContender(Place place, int batch) {
         this.place = place;
         this.batch = batch;
         this.pool = place.pool(CONNECTIONS + FURTHER_CONNECTIONS);

@@ -11,14 +11,14 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Tidings' outbox: publishes in transactions, or relays waiting rows. */
-final class OutboxContender implements Contender {
+public final class OutboxContender implements Contender {
 
     private static final int SUBJECTS = 10_000;
 
     private final Place place;
     private final HikariDataSource pool;
 
-    OutboxContender(Place place) {
+    public OutboxContender(Place place) {
         this.place = place;
         this.pool = place.pool(Writers.COUNT + 2);
     }

@@ -11,7 +11,7 @@ public record Pace(double seconds, int perSecond) {
         return perSecond > 0;
     }
 
-    long endsAt() {
+    public long endsAt() {
         return System.nanoTime() + (long) (seconds * 1e9);
     }
 }

@@ -46,7 +46,7 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
         return URI.create(KAFKA + ":" + bootstrapServers);
     }
 
-    String bootstrapServers() {
+    public String bootstrapServers() {
         return broker.getSchemeSpecificPart();
     }
 
@@ -58,7 +58,7 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
     }
 
     /** @param pool only queues in PostgreSQL use it */
-    Broker newBroker(DataSource pool) {
+    public Broker newBroker(DataSource pool) {
         if (!broker.getScheme().equals(QUEUES))
             return RabbitBroker.builder(broker).build();
         return PostgresBroker.builder(pool)
@@ -71,7 +71,7 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
         return new Place(URI.create(arguments[1]), arguments[2], arguments[3], arguments[4]);
     }
 
-    List<String> arguments() {
+    public List<String> arguments() {
         return List.of(broker.toString(), jdbcUrl, user, password);
     }
 

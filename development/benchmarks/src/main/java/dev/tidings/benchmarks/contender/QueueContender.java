@@ -19,7 +19,7 @@ public final class QueueContender implements Contender {
     private final HikariDataSource pool;
     private final Accounts accounts = new Accounts();
 
-    QueueContender(Place place) {
+    public QueueContender(Place place) {
         this.place = place;
         this.pool = place.pool(POOL);
     }

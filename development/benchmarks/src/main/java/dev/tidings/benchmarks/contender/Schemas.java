@@ -15,7 +15,7 @@ public final class Schemas {
     public static final String PREVIOUS = "previous_";
 
     /** The system property that tells a worker the prefix of its schemas. */
-    static final String PREFIX_PROPERTY = "bench.schemas";
+    public static final String PREFIX_PROPERTY = "bench.schemas";
 
     /** Schemas in which other libraries create their tables. */
     public static final String GRUELBOX = "gruelbox";
@@ -29,7 +29,7 @@ public final class Schemas {
     private Schemas() {}
 
     /** Returns the name of {@link #SCHEMA} or {@link #READER} for this worker, which may run an earlier release. */
-    static String own(String schema) {
+    public static String own(String schema) {
         return System.getProperty(PREFIX_PROPERTY, "") + schema;
     }
 }

@@ -26,7 +26,7 @@ public final class ServiceContender implements Contender {
     private final ConfigurableApplicationContext application;
     private volatile Tally effects = new Tally();
 
-    ServiceContender(Service service, Place place) throws IOException {
+    public ServiceContender(Service service, Place place) throws IOException {
         this.service = service;
         this.turn = SharedTurn.ofBenchmark();
         var addresses = new HashMap<>(place.brokerProperties());

@@ -16,7 +16,7 @@ import java.nio.file.StandardOpenOption;
  */
 public final class SharedTurn implements AutoCloseable {
 
-    /** {@link WorkerProcess} passes it on. */
+    /** {@code WorkerProcess} passes it on. */
     private static final String FILE = "bench.shared-turn";
 
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());

@@ -23,7 +23,7 @@ import org.springframework.core.ParameterizedTypeReference;
  * Spring AMQP with the settings that were the fastest on this machine. It does not use Spring's batches, which pack
  * several messages into one that other clients cannot read.
  */
-final class SpringAmqp implements Contender {
+public final class SpringAmqp implements Contender {
 
     /** Higher values were not faster. */
     private static final int MESSAGES_PER_ACK = 64;
@@ -34,7 +34,7 @@ final class SpringAmqp implements Contender {
     private final RabbitTemplate template;
     private final JacksonJsonMessageConverter converter = new JacksonJsonMessageConverter();
 
-    SpringAmqp(URI broker) {
+    public SpringAmqp(URI broker) {
         this.connections = connections(broker);
         this.template = new RabbitTemplate(connections);
         template.setMandatory(true);

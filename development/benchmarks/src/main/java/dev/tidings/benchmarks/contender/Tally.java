@@ -20,12 +20,12 @@ public final class Tally {
     private volatile @Nullable Measurement closed;
 
     /** Starts the round now instead of at its first message. */
-    void begin() {
+    public void begin() {
         first.set(System.nanoTime());
     }
 
     /** Starts the round at this time, unless it has started already. */
-    void beginAt(long nanoTime) {
+    public void beginAt(long nanoTime) {
         first.compareAndSet(0, nanoTime);
     }
 
@@ -43,7 +43,7 @@ public final class Tally {
     }
 
     /** @param sentAt from {@link System#nanoTime()}, which all processes of a machine share; 0 if unknown */
-    void done(long sentAt) {
+    public void done(long sentAt) {
         long now = System.nanoTime();
         if (first.get() == 0) first.compareAndSet(0, now);
         if (sentAt - first.get() >= SETTLING_NANOS) latencies.recordValue(Math.max(0, now - sentAt));
@@ -52,7 +52,7 @@ public final class Tally {
     }
 
     /** Counts several messages without their latencies. */
-    void allDone(int count) {
+    public void allDone(int count) {
         last = System.nanoTime();
         messages.add(count);
     }
@@ -66,7 +66,7 @@ public final class Tally {
         return messages.sum();
     }
 
-    Measurement soFar() {
+    public Measurement soFar() {
         var last = closed;
         return last == null ? measured() : last;
     }

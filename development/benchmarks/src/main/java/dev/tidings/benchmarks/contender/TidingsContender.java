@@ -51,7 +51,7 @@ public final class TidingsContender implements Contender {
         tally.done(sentAt);
     }
 
-    static Measured event(long sentAt) {
+    public static Measured event(long sentAt) {
         return new Measured(ORDER, sentAt, FILLER);
     }
 

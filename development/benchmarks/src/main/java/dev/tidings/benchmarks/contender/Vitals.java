@@ -36,7 +36,7 @@ public record Vitals(long heapBytes, @Nullable Long oldestMillis) {
         }
     };
 
-    static Vitals now() {
+    public static Vitals now() {
         long live = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getCollectionUsage() != null)
                 .mapToLong(pool -> pool.getCollectionUsage().getUsed())

@@ -31,25 +31,25 @@ public final class Writers {
     }
 
     /** @param mostWaiting limit of started tasks that have not ended */
-    Writers(Tally tally, int mostWaiting) {
+    public Writers(Tally tally, int mostWaiting) {
         this.tally = tally;
         this.mostWaiting = mostWaiting;
         this.room = new Semaphore(mostWaiting);
     }
 
-    interface Write {
+    public interface Write {
         void commit() throws Exception;
     }
 
     /** Counts rows that the relay has removed. */
-    void gone(int rows) {
+    public void gone(int rows) {
         room.release(rows);
         if (rows > 0) relaying.countDown();
         if (counting) tally.allDone(rows);
     }
 
     /** Counts the removed rows during this time, and returns when no row is left. */
-    void run(double seconds, Write write) throws Exception {
+    public void run(double seconds, Write write) throws Exception {
         try (var threads = Executors.newFixedThreadPool(COUNT)) {
             var all = new ArrayList<Future<?>>();
             for (int i = 0; i < COUNT; i++)

@@ -1,7 +1,6 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.ServiceContender;
@@ -14,6 +13,7 @@ import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.Service;
+import dev.tidings.benchmarks.worker.Library;
 import dev.tidings.fixtures.PreviousRelease;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class CommitToEffect implements Scenario {
             + " against duplicates.";
 
     /** Length of a turn for latencies, as a share of a turn for rates. */
-    static final double LATENCY_SHARE = 0.6;
+    public static final double LATENCY_SHARE = 0.6;
 
     /** Share of a turn whose latencies do not count, because sessions plan their statements again on emptied tables. */
     private static final double LEAD_IN_SHARE = 0.2;
@@ -102,7 +102,7 @@ public final class CommitToEffect implements Scenario {
                 + " events under way. Committed effects a second, with the cost of both JVMs. ";
     }
 
-    static String ofTails(int perSecond) {
+    public static String ofTails(int perSecond) {
         return String.format(
                 Locale.ROOT,
                 "%,d events a second, half of the rate of the Spring stack: from when the publisher's transaction was"
@@ -121,7 +121,7 @@ public final class CommitToEffect implements Scenario {
             throw new BenchException(commits + " transactions have committed, but the tables show " + found + ".");
     }
 
-    static double medianRate(Series series) {
+    public static double medianRate(Series series) {
         var rates =
                 series.rounds().stream().mapToDouble(Measurement::rate).sorted().toArray();
         return (rates[(rates.length - 1) / 2] + rates[rates.length / 2]) / 2;

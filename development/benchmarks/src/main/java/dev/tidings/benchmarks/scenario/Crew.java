@@ -1,24 +1,24 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.contender.Schemas;
-import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.Series;
+import dev.tidings.benchmarks.worker.Library;
+import dev.tidings.benchmarks.worker.WorkerProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** One worker for each library. Workers live for all rounds, so that their code stays compiled. */
-final class Crew implements AutoCloseable {
+public final class Crew implements AutoCloseable {
     private final List<Member> members = new ArrayList<>();
 
     private Crew() {}
 
     /** @param isPrevious whether the worker runs the earlier release */
-    record Member(Library library, WorkerProcess worker, boolean isPrevious) {
+    public record Member(Library library, WorkerProcess worker, boolean isPrevious) {
 
-        String name() {
+        public String name() {
             return isPrevious ? Series.previous(library.label()) : library.label();
         }
 
@@ -28,7 +28,7 @@ final class Crew implements AutoCloseable {
         }
     }
 
-    static Crew of(List<Library> libraries, Place place) {
+    public static Crew of(List<Library> libraries, Place place) {
         var crew = new Crew();
         for (var library : libraries) crew.members.add(new Member(library, WorkerProcess.start(library, place), false));
         return crew;
@@ -50,7 +50,7 @@ final class Crew implements AutoCloseable {
         return crew;
     }
 
-    List<Member> members() {
+    public List<Member> members() {
         return List.copyOf(members);
     }
 

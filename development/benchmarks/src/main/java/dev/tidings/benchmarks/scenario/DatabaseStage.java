@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** A PostgreSQL database with the tables of all contenders. */
-final class DatabaseStage implements AutoCloseable {
+public final class DatabaseStage implements AutoCloseable {
     /** Inserts rows as the outbox has them after a commit. Rows with the same subject are always in the same lane. */
     private static final String FILL =
             """
@@ -43,7 +43,7 @@ final class DatabaseStage implements AutoCloseable {
     }
 
     /** Opens the given database, or a private one. */
-    static DatabaseStage open(BenchPlan plan) throws IOException, SQLException {
+    public static DatabaseStage open(BenchPlan plan) throws IOException, SQLException {
         var given = plan.database();
         var stage = new DatabaseStage(given == null ? DatabaseServer.startPrivate() : DatabaseServer.given(given));
         try {
@@ -81,13 +81,13 @@ final class DatabaseStage implements AutoCloseable {
     }
 
     /** Returns the address for contenders. This stage's own statements take no detour through the proxy. */
-    Place place(URI broker) {
+    public Place place(URI broker) {
         var delayed = network;
         return (delayed == null ? server.place() : delayed.place()).at(broker);
     }
 
     /** Describes the conditions of every result: the server, and how long a write to its disk takes. */
-    String settings() throws SQLException, IOException {
+    public String settings() throws SQLException, IOException {
         var delayed = network;
         return "PostgreSQL " + text("show server_version") + ", fsync=" + text("show fsync") + ", synchronous_commit="
                 + text("show synchronous_commit") + ", jit=" + text("show jit") + "; " + server.disk()
@@ -95,7 +95,7 @@ final class DatabaseStage implements AutoCloseable {
     }
 
     /** Creates one more schema with Tidings' tables, which is dropped like the others. */
-    void migrate(String schema) throws SQLException {
+    public void migrate(String schema) throws SQLException {
         create(schema, Migrations.script(schema));
     }
 
@@ -112,7 +112,7 @@ final class DatabaseStage implements AutoCloseable {
         execute(script);
     }
 
-    boolean isPrivate() {
+    public boolean isPrivate() {
         return !server.isShared();
     }
 
@@ -120,7 +120,7 @@ final class DatabaseStage implements AutoCloseable {
         return pool.getConnection();
     }
 
-    void execute(String sql) throws SQLException {
+    public void execute(String sql) throws SQLException {
         try (var connection = connection();
                 var statement = connection.createStatement()) {
             statement.execute(sql);
@@ -128,7 +128,7 @@ final class DatabaseStage implements AutoCloseable {
     }
 
     /** Returns the only value of a query. */
-    String text(String query) throws SQLException {
+    public String text(String query) throws SQLException {
         try (var connection = connection();
                 var statement = connection.createStatement();
                 var row = statement.executeQuery(query)) {
@@ -168,14 +168,14 @@ final class DatabaseStage implements AutoCloseable {
     }
 
     /** Checks that the service that only subscribes has committed this many different messages. */
-    void requireInInbox(int messages) throws SQLException {
+    public void requireInInbox(int messages) throws SQLException {
         long found = Long.parseLong(text("select count(*) from " + Schemas.READER + ".inbox"));
         if (found != messages)
             throw new BenchException(messages + " messages were published, but the inbox has " + found + ".");
     }
 
     /** Empties the inbox of a service that only subscribes. */
-    void forgetInbox(String schema) throws SQLException {
+    public void forgetInbox(String schema) throws SQLException {
         execute("truncate " + schema + ".inbox");
         tidy("bench.account");
     }
@@ -194,7 +194,7 @@ final class DatabaseStage implements AutoCloseable {
         tidy(schema + ".outbox");
     }
 
-    void forgetInboxes() throws SQLException {
+    public void forgetInboxes() throws SQLException {
         execute("truncate tidings.inbox");
         execute("truncate reader.inbox");
         tidy("bench.account");

@@ -3,9 +3,9 @@ package dev.tidings.benchmarks.scenario;
 import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.SharedTurn;
-import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.service.Books;
+import dev.tidings.benchmarks.worker.WorkerProcess;
 import java.util.List;
 
 /** Turns of applications that handle their own deposits. */

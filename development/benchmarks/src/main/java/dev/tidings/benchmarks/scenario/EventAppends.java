@@ -1,11 +1,11 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.contender.EventStoreContender;
-import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Pace;
+import dev.tidings.benchmarks.contender.eventstore.EventStoreContender;
 import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.benchmarks.worker.Library;
 import java.util.ArrayList;
 import java.util.List;
 

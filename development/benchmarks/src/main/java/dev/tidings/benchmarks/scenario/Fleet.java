@@ -2,8 +2,8 @@ package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.Place;
-import dev.tidings.benchmarks.contender.SizedService;
-import dev.tidings.benchmarks.contender.SizedService.Figure;
+import dev.tidings.benchmarks.contender.saga.SizedService;
+import dev.tidings.benchmarks.contender.saga.SizedService.Figure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

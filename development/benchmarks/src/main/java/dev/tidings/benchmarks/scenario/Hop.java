@@ -1,11 +1,11 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.contender.WorkerProcess;
+import dev.tidings.benchmarks.worker.WorkerProcess;
 
 /** A publishing process and a process that consumes its messages. */
-record Hop(WorkerProcess publisher, WorkerProcess consumer) {
+public record Hop(WorkerProcess publisher, WorkerProcess consumer) {
 
-    String settings() {
+    public String settings() {
         return publisher.publishing() + "; " + consumer.consuming();
     }
 }

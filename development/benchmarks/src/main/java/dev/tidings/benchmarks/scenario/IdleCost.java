@@ -1,6 +1,6 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.contender.SizedService.Figure;
+import dev.tidings.benchmarks.contender.saga.SizedService.Figure;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Locale;

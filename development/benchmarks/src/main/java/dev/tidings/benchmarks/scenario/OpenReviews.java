@@ -6,7 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Place;
-import dev.tidings.benchmarks.contender.Reviews;
+import dev.tidings.benchmarks.contender.saga.Reviews;
 import dev.tidings.benchmarks.report.Measurement;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -3,7 +3,7 @@ package dev.tidings.benchmarks.scenario;
 import dev.tidings.benchmarks.contender.BenchException;
 import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Place;
-import dev.tidings.benchmarks.contender.SizedService;
+import dev.tidings.benchmarks.contender.saga.SizedService;
 import java.sql.SQLException;
 import java.util.UUID;
 

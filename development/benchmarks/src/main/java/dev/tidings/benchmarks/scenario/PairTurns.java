@@ -9,14 +9,14 @@ import dev.tidings.benchmarks.service.SpringStack;
 import java.sql.SQLException;
 
 /** Turns of pairs of services. Each pair is a crew of a subscriber and its publisher. */
-final class PairTurns {
+public final class PairTurns {
 
     private final DatabaseStage database;
     private final SharedTurn shared;
     private long commits; // of all turns
 
     /** Creates the tables of the services, so it comes before their start. */
-    PairTurns(DatabaseStage database, SharedTurn shared) throws SQLException {
+    public PairTurns(DatabaseStage database, SharedTurn shared) throws SQLException {
         this.database = database;
         this.shared = shared;
         database.execute(Books.script(Books.SENT));
@@ -24,13 +24,13 @@ final class PairTurns {
         database.execute(SpringStack.TABLES);
     }
 
-    static Hop hop(Crew pair) {
+    public static Hop hop(Crew pair) {
         return new Hop(
                 pair.members().getLast().worker(), pair.members().getFirst().worker());
     }
 
     /** A turn lasts from its first transaction to its last effect, so that no work is left out. */
-    Measurement take(Crew pair, Pace pace, boolean batched) throws SQLException {
+    public Measurement take(Crew pair, Pace pace, boolean batched) throws SQLException {
         shared.begin(batched, CommitToEffect.untimed(pace));
         return take(pair, pace);
     }

@@ -1,13 +1,13 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Place;
 import dev.tidings.benchmarks.contender.QueueContender;
 import dev.tidings.benchmarks.contender.Schemas;
-import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.benchmarks.worker.Library;
+import dev.tidings.benchmarks.worker.WorkerProcess;
 import java.util.List;
 import java.util.Locale;
 

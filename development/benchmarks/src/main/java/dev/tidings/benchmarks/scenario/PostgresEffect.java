@@ -1,17 +1,17 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Load;
 import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.SharedTurn;
-import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.service.SpringStack;
 import dev.tidings.benchmarks.service.WithScheduler;
+import dev.tidings.benchmarks.worker.Library;
+import dev.tidings.benchmarks.worker.WorkerProcess;
 import dev.tidings.postgres.PostgresBroker;
 import java.util.Comparator;
 import java.util.List;

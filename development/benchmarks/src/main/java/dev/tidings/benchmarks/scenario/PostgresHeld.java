@@ -1,11 +1,11 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.SharedTurn;
-import dev.tidings.benchmarks.contender.WorkerProcess;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.benchmarks.worker.Library;
+import dev.tidings.benchmarks.worker.WorkerProcess;
 import dev.tidings.postgres.PostgresBroker;
 import java.sql.Connection;
 import java.util.List;

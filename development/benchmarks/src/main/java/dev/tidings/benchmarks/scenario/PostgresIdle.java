@@ -1,7 +1,7 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.Schemas;
-import dev.tidings.benchmarks.contender.SizedService.Figure;
+import dev.tidings.benchmarks.contender.saga.SizedService.Figure;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;

@@ -4,11 +4,11 @@ import dev.tidings.benchmarks.report.Measurement;
 import java.util.Locale;
 
 /** Prints the progress to standard error, so that standard output contains only tables and JSON. */
-final class ProgressLine {
+public final class ProgressLine {
 
     private ProgressLine() {}
 
-    static void tell(Scenario scenario, String text) {
+    public static void tell(Scenario scenario, String text) {
         System.err.println(scenario.name() + ": " + text);
     }
 

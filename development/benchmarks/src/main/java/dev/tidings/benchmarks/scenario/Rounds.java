@@ -25,7 +25,7 @@ public final class Rounds {
     private final Scenario scenario;
     private final BenchPlan plan;
 
-    Rounds(Scenario scenario, BenchPlan plan) {
+    public Rounds(Scenario scenario, BenchPlan plan) {
         this(scenario, plan, LEAST_WARM_UP);
     }
 
@@ -36,7 +36,7 @@ public final class Rounds {
     }
 
     /** Returns rounds without a warm-up, for competitors that are warm already. */
-    static Rounds allCounted(Scenario scenario, BenchPlan plan) {
+    public static Rounds allCounted(Scenario scenario, BenchPlan plan) {
         return new Rounds(scenario, plan, 0);
     }
 
@@ -46,10 +46,10 @@ public final class Rounds {
     }
 
     /** A contender with its name and settings for the report. */
-    record Competitor(String name, String settings, Turn turn) {}
+    public record Competitor(String name, String settings, Turn turn) {}
 
     /** The work of a competitor in one round. */
-    interface Turn {
+    public interface Turn {
         Measurement take() throws Exception;
     }
 
@@ -61,7 +61,7 @@ public final class Rounds {
         }
     }
 
-    List<Series> of(List<Competitor> competitors) throws Exception {
+    public List<Series> of(List<Competitor> competitors) throws Exception {
         if (leastWarmUp > 0) warmUp(competitors);
         var measured = new ArrayList<List<Measurement>>();
         for (int i = 0; i < competitors.size(); i++) measured.add(new ArrayList<>());

@@ -1,14 +1,14 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.contender.Library;
-import dev.tidings.benchmarks.contender.Orders;
 import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Schemas;
+import dev.tidings.benchmarks.contender.saga.Orders;
 import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.benchmarks.worker.Library;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.tidings.benchmarks.scenario;
 
 import dev.tidings.Subscription;
-import dev.tidings.benchmarks.contender.SizedService;
-import dev.tidings.benchmarks.contender.SizedService.Figure;
+import dev.tidings.benchmarks.contender.saga.SizedService;
+import dev.tidings.benchmarks.contender.saga.SizedService.Figure;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;

@@ -5,15 +5,15 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.contender.Library;
 import dev.tidings.benchmarks.contender.Load;
+import dev.tidings.benchmarks.worker.Library;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
 
 /** A private broker node with the queue that all contenders use. The queue has the same settings as Tidings' own. */
-final class Stage implements AutoCloseable {
+public final class Stage implements AutoCloseable {
 
     private static final Map<String, Object> QUORUM =
             Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000);
@@ -30,7 +30,7 @@ final class Stage implements AutoCloseable {
         this.channel = channel;
     }
 
-    static Stage open() throws Exception {
+    public static Stage open() throws Exception {
         return on(RabbitNode.start());
     }
 
@@ -55,7 +55,7 @@ final class Stage implements AutoCloseable {
         return new Stage(node, connection, channel);
     }
 
-    URI uri() {
+    public URI uri() {
         return node.uri();
     }
 
@@ -66,11 +66,11 @@ final class Stage implements AutoCloseable {
         return uri().resolve("/" + name);
     }
 
-    void declare(String queue) throws IOException {
+    public void declare(String queue) throws IOException {
         channel.queueDeclare(queue, true, false, false, QUORUM);
     }
 
-    void purge() throws IOException {
+    public void purge() throws IOException {
         channel.queuePurge(Load.QUEUE);
     }
 

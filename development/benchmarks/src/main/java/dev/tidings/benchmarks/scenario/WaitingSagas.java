@@ -1,6 +1,6 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.contender.SizedService.Figure;
+import dev.tidings.benchmarks.contender.saga.SizedService.Figure;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;

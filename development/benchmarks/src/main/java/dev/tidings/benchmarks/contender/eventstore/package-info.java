@@ -1,0 +1,5 @@
+/** The event stores. */
+@NullMarked
+package dev.tidings.benchmarks.contender.eventstore;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The contenders on Kafka. */
+@NullMarked
+package dev.tidings.benchmarks.contender.kafka;
+
+import org.jspecify.annotations.NullMarked;
