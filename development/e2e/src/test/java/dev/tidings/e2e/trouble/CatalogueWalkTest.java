@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release-prometheus")
 class CatalogueWalkTest {
 
+    /** More cases would use up the connections of the database. */
+    private static final int AT_ONCE = 16;
+
     @TempDir
     Path directory;
 
@@ -38,7 +41,7 @@ class CatalogueWalkTest {
         var walks = new EnumMap<TroubleKind, Future<?>>(TroubleKind.class);
         var vhosts = cases.keySet().stream().map(CatalogueWalkTest::nameOf).toList();
         try (var servers = new Servers(directory, vhosts);
-                var threads = Executors.newCachedThreadPool()) {
+                var threads = Executors.newFixedThreadPool(AT_ONCE)) {
             cases.forEach((kind, each) -> walks.put(kind, threads.submit(() -> walk(kind, each, servers))));
         }
         return walks.entrySet().stream().map(walk -> dynamicTest(walk.getKey().code(), walk.getValue()::get));

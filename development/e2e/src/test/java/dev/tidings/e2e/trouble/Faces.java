@@ -65,31 +65,34 @@ final class Faces implements AutoCloseable {
             assertThat(health.getStatus().getCode()).isNotEqualTo("UP");
         });
         var endpoints = kind.whyUnseenInConsole() == null ? List.<HttpEndpoint>of() : List.of(serveHealth());
-        var finding = patiently()
+        var finding = awaitInDoctor(kind, endpoints);
+        assertThat(finding.code()).isEqualTo(kind.findingCode());
+        assertThat(finding.remedy()).isNotBlank();
+        // A finding can pass from one queue to another.
+        if (kind.whyUnseenInConsole() == null)
+            patiently().alias("console").untilAsserted(() -> assertInConsole(awaitInDoctor(kind, endpoints)));
+    }
+
+    private Finding awaitInDoctor(TroubleKind kind, List<HttpEndpoint> endpoints) {
+        return patiently()
                 .alias("doctor")
                 .until(() -> doctor(endpoints), all -> all.stream().anyMatch(each -> each.kind() == kind))
                 .stream()
                 .filter(each -> each.kind() == kind)
                 .findFirst()
                 .orElseThrow();
-        assertThat(finding.code()).isEqualTo(kind.findingCode());
-        assertThat(finding.remedy()).isNotBlank();
-        if (kind.whyUnseenInConsole() == null) awaitInConsole(finding);
     }
 
-    private void awaitInConsole(Finding finding) {
+    private void assertInConsole(Finding finding) {
         var address = String.valueOf(finding.page());
         // Topics and the tables of the queues belong to no service.
         var service =
                 finding.kind() == TroubleKind.SNAPSHOT_OLD || finding.about().startsWith("topic ")
                         ? ""
                         : "[data-service=" + ward.name() + "]";
-        patiently()
-                .alias("console")
-                .untilAsserted(() -> assertThat(
-                                page("").select("li.finding[data-code=" + finding.code() + "]" + service + " a")
-                                        .eachAttr("href"))
-                        .contains(address));
+        assertThat(page("").select("li.finding[data-code=" + finding.code() + "]" + service + " a")
+                        .eachAttr("href"))
+                .contains(address);
         assertThat(page(address).select("main h1")).as(address).isNotEmpty();
     }
 
