@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spring.Database;
+import dev.tidings.spring.Harbour;
 import dev.tidings.testkit.rabbit.FreePort;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -248,6 +250,7 @@ class ConsoleSecurityTest {
     }
 
     /** Each user has the role and the password of the own name. */
+    @AutoConfigurationPackage(basePackageClasses = Harbour.class)
     @EnableAutoConfiguration
     @RestController
     static class Quay {
