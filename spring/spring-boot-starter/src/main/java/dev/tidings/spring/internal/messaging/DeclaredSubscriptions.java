@@ -11,6 +11,7 @@ import dev.tidings.internal.consumer.intake.HandlerKey;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spring.MessagesMissed;
 import dev.tidings.spring.SubscriptionCustomizer;
+import dev.tidings.spring.internal.properties.InvalidPropertyException;
 import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import dev.tidings.spring.internal.transaction.TransactionalPublisher;
 import java.util.ArrayList;
