@@ -59,6 +59,8 @@ abstract class ErasedStaysErasedCases {
     private final Ciphertexts written = new Ciphertexts();
     private final List<String> seen = new CopyOnWriteArrayList<>();
     private final AtomicBoolean hasWaited = new AtomicBoolean();
+
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private Tidings tidings;
 
     @EventType("guest.named")

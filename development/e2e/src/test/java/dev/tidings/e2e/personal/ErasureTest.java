@@ -75,6 +75,8 @@ class ErasureTest {
     private Path directory;
 
     private PooledDatabase database;
+
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private Tidings tidings;
 
     @BeforeEach

@@ -1,5 +1,6 @@
 package dev.tidings.e2e.personal;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -215,7 +216,7 @@ public class PersonalDataTest {
     void an_upcaster_sees_data_that_were_decrypted() {
         register(application(), ADA);
         var upcaster = Upcaster.to("customer.registered", "1.1.0", data -> {
-            data.put("name", data.get("name").toString().toUpperCase(Locale.ROOT));
+            data.put("name", requireNonNull(data.get("name")).toString().toUpperCase(Locale.ROOT));
         });
 
         var tidings = applications.start(application -> application
