@@ -80,8 +80,9 @@ final class UserProjects {
         for (var entry :
                 Files.readString(project.resolve("class-path.txt")).strip().split(File.pathSeparator, -1)) {
             var path = Path.of(entry);
+            // The classes of a copy are in FOLDER/MODULE/target.
             if (path.startsWith(copies))
-                classPath.addAll(classesOf(copies.relativize(path).getName(0).toString()));
+                classPath.addAll(classesOf(copies.relativize(path).getName(1).toString()));
             else classPath.add(entry);
         }
         var starts = Files.writeString(
