@@ -7,6 +7,7 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
+import dev.tidings.internal.outbox.ReservingOutbox;
 import dev.tidings.internal.saga.VersionedWaits;
 import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.postgres.internal.due.PostgresDueWork;
@@ -57,7 +58,6 @@ import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.MessageHistory;
-import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxView;
 import dev.tidings.spi.store.PersonalKeys;
@@ -126,10 +126,11 @@ public final class PostgresStore implements Store {
         this.sequences = new Sequences(schema);
         var bounded = new BoundedCalls(database);
         var forPeople = Database.patient(dataSource);
+        var lanes = new PostgresLanes(database, schema);
         this.outbox = new OutboxParts(
-                bounded.quick(Outbox.class, new PostgresOutbox(schema, sequences)),
+                bounded.quick(ReservingOutbox.class, new PostgresOutbox(database, schema, sequences, lanes)),
                 bounded.patient(Schedule.class, new PostgresSchedule(database, schema, sequences)),
-                new PostgresLanes(database, schema),
+                lanes,
                 new PostgresOutboxRecords(database, schema, sequences),
                 new PostgresSignal(
                         database, listening == null ? null : new Database(listening), schema, Environment.system()));

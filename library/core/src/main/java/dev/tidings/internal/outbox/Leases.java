@@ -4,6 +4,7 @@ import dev.tidings.RelaySettings;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
+import dev.tidings.spi.store.OutboxRecord;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -182,5 +183,11 @@ final class Leases {
     LaneCursor cursor(int lane, long epoch) {
         var cursor = cursors.get(lane);
         return cursor != null && cursor.epoch() == epoch ? cursor : null;
+    }
+
+    /** Lets the next claim return a row of this one again. */
+    void readAgain(OutboxRecord row) {
+        var cursor = cursors.get(row.lane());
+        if (cursor != null) cursor.again(row.id());
     }
 }

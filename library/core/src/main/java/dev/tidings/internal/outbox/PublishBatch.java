@@ -126,7 +126,7 @@ final class PublishBatch {
             return;
         }
         underWay++;
-        verdict(row.pending()).whenComplete((outcome, failure) -> {
+        verdict(broker, row.pending()).whenComplete((outcome, failure) -> {
             try {
                 verdicts.add(new Verdict(row, failure == null ? outcome : failed(failure)));
             } finally {
@@ -136,7 +136,7 @@ final class PublishBatch {
     }
 
     /** Treats an exception of the client as a refusal of this row, so that no other row waits for it. */
-    private CompletionStage<PublishOutcome> verdict(PendingMessage message) {
+    static CompletionStage<PublishOutcome> verdict(Broker broker, PendingMessage message) {
         try {
             return KeyedPublish.to(broker, message);
         } catch (RuntimeException | Error e) {

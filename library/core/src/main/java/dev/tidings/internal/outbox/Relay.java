@@ -12,7 +12,6 @@ import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxRecord;
@@ -35,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the messages of the outbox, at least once and in order for each subject. It holds lanes in turn with
- * the relays of other instances, and has no transaction open while it waits for the broker.
+ * Publishes the messages of the outbox that no {@link Sender} has, at least once and in order for each subject. It holds
+ * lanes in turn with the relays of other instances, and has no transaction open while it waits for the broker.
  *
  * <p>Thread-safe. {@link #start()} and {@link #close} are idempotent, legal in any order and bounded in time.
  */
@@ -69,6 +68,8 @@ public final class Relay {
     private final UnreadLanes unread;
     private final IdlePoll poll;
     private final OutboxLimit limit;
+    private final ReservedRows reserved;
+    private final @Nullable Sender sender;
     private final BackgroundTask task;
     private final ReentrantLock lifecycle = new ReentrantLock();
     private volatile OutboxSignal.@Nullable Listening listening; // written under lifecycle
@@ -99,6 +100,10 @@ public final class Relay {
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting());
+        this.reserved = new ReservedRows(outbox, broker);
+        this.sender = outbox instanceof ReservingOutbox reserving
+                ? new Sender(reserving, broker, this::wake, settings, environment)
+                : null;
         this.floors = new Floors(records, owner, settings, environment);
         this.unread = new UnreadLanes(settings);
         this.poll = new IdlePoll(this::wakeHere, environment);
@@ -119,7 +124,7 @@ public final class Relay {
 
     /** Returns the strategy that stores messages in the outbox, for this relay to publish. */
     public PublishStrategy publishStrategy() {
-        return new StoreInOutbox(outbox, schedule, limit, this);
+        return new StoreInOutbox(outbox, schedule, limit, this, sender);
     }
 
     public void addChoresTo(Housekeeper housekeeper) {
@@ -134,6 +139,7 @@ public final class Relay {
             listening = signal.listenForLanes(this::heard);
             due.start();
             task.start();
+            if (sender != null) sender.start();
         } finally {
             lifecycle.unlock();
         }
@@ -145,8 +151,10 @@ public final class Relay {
      */
     public void close(Duration timeout) {
         OutboxSignal.Listening signals;
+        long began = environment.nanoTime();
         lifecycle.lock();
         try {
+            if (sender != null) sender.close(timeout.dividedBy(2));
             task.stop();
             due.close();
             signals = listening;
@@ -154,7 +162,7 @@ public final class Relay {
             lifecycle.unlock();
         }
         try {
-            if (!task.awaitEnd(timeout)) task.interrupt();
+            if (!task.awaitEnd(timeout.minusNanos(environment.nanoTime() - began))) task.interrupt();
         } catch (InterruptedException e) {
             task.interrupt();
             Thread.currentThread().interrupt();
@@ -180,7 +188,7 @@ public final class Relay {
     /** Wakes the relays that hold the lanes of committed messages. */
     void wake(List<PendingMessage> messages) {
         long lanes = 0;
-        for (var each : messages) lanes |= UnreadLanes.of(laneOf(each));
+        for (var each : messages) lanes |= UnreadLanes.of(Reservation.lane(each));
         long elsewhere = wakeFor(lanes);
         if (elsewhere != 0) signal.sendForLanes(elsewhere);
     }
@@ -211,11 +219,6 @@ public final class Relay {
         signal.send();
     }
 
-    private static int laneOf(PendingMessage message) {
-        return Lane.of(
-                message.subject(), requireNonNull(message.message().properties().messageId()));
-    }
-
     private final class Relaying implements BackgroundTask.Pass {
 
         @Override
@@ -224,7 +227,7 @@ public final class Relay {
             unread.skipIfIdle(poll, environment.nanoTime());
             boolean published = pass(unread.begin(environment.nanoTime()));
             long now = environment.nanoTime();
-            var sleep = unread.end(published, expectsMore(), now, untilDue(now));
+            var sleep = unread.end(published, expectsMore(), now, Math.min(untilDue(now), reserved.takeNextLook()));
             if (published) return Duration.ZERO;
             return batch == null ? sleep : Collections.min(List.of(sleep, batch.untilEnd()));
         }
@@ -316,7 +319,8 @@ public final class Relay {
         if (positions.isEmpty()) return false;
         var room = batch == null ? new OutboxRecords.Limit(settings.batch(), settings.batchBytes()) : batch.room();
         var claim = records.claim(owner, positions, room);
-        var rows = noteSeen(positions, claim);
+        var found = reserved.find(claim.rows());
+        var rows = reserved.others(noteSeen(positions, claim), found, leases::readAgain);
         leases.load().claimed(rows, leases.lanes().size(), environment.nanoTime());
         if (!rows.isEmpty()) {
             if (batch == null) batch = new ClaimedRows(records, broker, leases, settings, environment);

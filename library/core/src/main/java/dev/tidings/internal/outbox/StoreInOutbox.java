@@ -15,21 +15,25 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Stores the messages of a transaction in the outbox, and wakes the relay after the commit. */
+/** Stores the messages of a transaction in the outbox, and gives them to the sender or the relay after the commit. */
 final class StoreInOutbox implements PublishStrategy {
 
     private final Outbox outbox;
     private final Schedule schedule;
     private final OutboxLimit limit;
     private final Relay relay;
+    private final @Nullable Sender sender;
 
-    StoreInOutbox(Outbox outbox, Schedule schedule, OutboxLimit limit, Relay relay) {
+    StoreInOutbox(Outbox outbox, Schedule schedule, OutboxLimit limit, Relay relay, @Nullable Sender sender) {
         this.outbox = outbox;
         this.schedule = schedule;
         this.limit = limit;
         this.relay = relay;
+        this.sender = sender;
     }
 
     @Override
@@ -39,10 +43,30 @@ final class StoreInOutbox implements PublishStrategy {
 
     @Override
     public void beforeCommit(List<PendingMessage> messages, Supplier<Connection> connection) {
+        insert(messages, List.of(), connection);
+    }
+
+    @Override
+    public Stored storeToSend(
+            List<PendingMessage> messages, Predicate<PendingMessage> hasNewId, Supplier<Connection> connection) {
+        var direct = sender;
+        List<OpenSends.Send> sends = direct == null ? List.of() : direct.open(messages, hasNewId);
+        if (direct == null || sends.isEmpty()) return store(messages, connection);
+        try {
+            insert(messages, sends, connection);
+        } catch (RuntimeException | Error e) {
+            direct.ended(sends, false);
+            throw e;
+        }
+        return hasCommitted -> direct.ended(sends, hasCommitted);
+    }
+
+    private void insert(List<PendingMessage> messages, List<OpenSends.Send> sends, Supplier<Connection> connection) {
         try {
             var transaction = connection.get();
             DatabaseOutage.Query<Boolean> add = () -> {
-                outbox.add(transaction, messages);
+                if (sender == null || sends.isEmpty()) outbox.add(transaction, messages);
+                else sender.reserve(transaction, sends);
                 return true;
             };
             // In a joined transaction, the application goes on after the call, and expects its failure there.

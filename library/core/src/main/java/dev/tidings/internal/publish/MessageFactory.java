@@ -59,7 +59,8 @@ public final class MessageFactory {
     }
 
     /** A message that is not encoded yet. Its data may be a carrier. */
-    public record Routed<T>(Message<T> message, MessageType type, String exchange, String routingKey) {}
+    public record Routed<T>(
+            Message<T> message, MessageType type, String exchange, String routingKey, boolean hasNewId) {}
 
     /** Creates a message. Without a correlation in the options, it starts a new chain. */
     public <T extends Record> Routed<T> message(T data, PublishOptions given) {
@@ -78,7 +79,12 @@ public final class MessageFactory {
                 .causationId(correlation == null ? null : correlation.causationId())
                 .extensions(extensions(options, traced))
                 .build();
-        return new Routed<>(message, type, exchangeOf(type, options.exchange()), keys.of(type, options.routingKey()));
+        return new Routed<>(
+                message,
+                type,
+                exchangeOf(type, options.exchange()),
+                keys.of(type, options.routingKey()),
+                options.id() == null);
     }
 
     /** Only a declared exchange is sure to exist. A misspelt one would hold up its subject in the outbox. */

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Publishes the messages of a transaction, by an outbox or directly to the broker. Thread-safe. */
@@ -26,6 +27,31 @@ public interface PublishStrategy {
      * @throws UnavailableException if the messages cannot be published or stored now; the caller then rolls back
      */
     void beforeCommit(List<PendingMessage> messages, Supplier<Connection> connection);
+
+    /** Calls {@link #beforeCommit}. The result calls {@link #committed}. */
+    default Stored store(List<PendingMessage> messages, Supplier<Connection> connection) {
+        beforeCommit(messages, connection);
+        return hasCommitted -> {
+            if (hasCommitted) committed(messages);
+        };
+    }
+
+    /**
+     * Does the same for a transaction whose end Tidings sees, so that it can send the messages right then.
+     *
+     * @param hasNewId tells the messages whose id this transaction has made
+     */
+    default Stored storeToSend(
+            List<PendingMessage> messages, Predicate<PendingMessage> hasNewId, Supplier<Connection> connection) {
+        return store(messages, connection);
+    }
+
+    /** Messages that wait for the end of their transaction. */
+    interface Stored {
+
+        /** @param hasCommitted false also if nobody knows */
+        void ended(boolean hasCommitted);
+    }
 
     /** Returns the time of the database, which decides when a message is due. */
     Instant now(Supplier<Connection> connection);

@@ -56,6 +56,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private boolean mustCommit;
     private boolean hasSettings;
     private boolean isMuted;
+    private boolean seesEnd;
     private boolean hasEnded;
 
     /** The state that a framework keeps beside the connection. */
@@ -161,6 +162,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
                     .map(event -> requireNonNull(factory).message(event, each))
                     .toList();
             var encoded = pending(more);
+            for (int i = 0; i < more.size(); i++) if (more.get(i).hasNewId()) writes.noteNewId(encoded.get(i));
             wrote(isMuted ? List.of() : encoded.stream().map(order::next).toList());
             if (beforeEach != null) release(beforeEach);
             return more.stream().map(Routed::message).toList();
@@ -325,7 +327,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         beforeEach = null;
         if (isEmpty()) return;
         before.run();
-        strategy().beforeCommit(writes.takeWaiting(), lease == null ? source : this);
+        writes.storeWaiting(strategy(), lease == null ? source : this, seesEnd);
     }
 
     @Override
@@ -344,14 +346,19 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     @Override
     public void committed() {
-        var stored = writes.stored();
-        if (!stored.isEmpty() && !hasEnded) strategy().committed(stored);
+        writes.ended(true);
         ended();
+    }
+
+    /** Promises a call of {@link #committed} or {@link #ended} right after the end. */
+    public void expectEnd() {
+        seesEnd = true;
     }
 
     /** Reports the end of the transaction, with or without a commit. */
     public void ended() {
         hasEnded = true;
+        writes.ended(false);
     }
 
     @Override

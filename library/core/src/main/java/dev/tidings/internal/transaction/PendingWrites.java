@@ -1,9 +1,16 @@
 package dev.tidings.internal.transaction;
 
+import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.store.PendingMessage;
+import java.sql.Connection;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * The messages of one transaction, and its other writes to Tidings' tables. Each has its {@linkplain
@@ -13,7 +20,8 @@ final class PendingWrites {
     private static final long COMMITTED = -1;
 
     private final List<Entry> waiting = new ArrayList<>();
-    private final List<PendingMessage> stored = new ArrayList<>();
+    private final List<PublishStrategy.Stored> stored = new ArrayList<>();
+    private final Set<OutgoingMessage> withNewIds = Collections.newSetFromMap(new IdentityHashMap<>(2));
     private final TreeSet<Long> positions = new TreeSet<>();
 
     private record Entry(PendingMessage message, long position) {}
@@ -32,16 +40,23 @@ final class PendingWrites {
         return waiting.size();
     }
 
-    /** Returns the waiting messages, which count as stored from now on. */
-    List<PendingMessage> takeWaiting() {
-        var leaving = waiting.stream().map(Entry::message).toList();
-        stored.addAll(leaving);
-        waiting.clear();
-        return leaving;
+    void noteNewId(PendingMessage message) {
+        withNewIds.add(message.message());
     }
 
-    List<PendingMessage> stored() {
-        return List.copyOf(stored);
+    /** @param seesEnd whether {@link #ended} is sure to follow, right after the end */
+    void storeWaiting(PublishStrategy strategy, Supplier<Connection> connection, boolean seesEnd) {
+        var leaving = waiting.stream().map(Entry::message).toList();
+        waiting.clear();
+        stored.add(
+                seesEnd
+                        ? strategy.storeToSend(leaving, each -> withNewIds.contains(each.message()), connection)
+                        : strategy.store(leaving, connection));
+    }
+
+    void ended(boolean hasCommitted) {
+        for (var each : stored) each.ended(hasCommitted);
+        stored.clear();
     }
 
     void keepFirst(int messages) {

@@ -89,7 +89,7 @@ public final class UnitOfWork implements UsedKeys.Holder {
 
     /** Runs work as {@link #call} does. Each of its parts has a correlation of its own. */
     public <R extends @Nullable Object> R callAll(BatchWork<R> work) throws Exception {
-        var own = new AtomicReference<@Nullable PendingBatch>();
+        var own = new AtomicReference<@Nullable OwnedTransaction>();
         Transactions.Work<R> whole = begun -> {
             var shared = begun.heldMessages(this::ownerOf);
             var owner = shared instanceof OwnedTransaction known ? known : ownerOf(begun);
@@ -101,19 +101,23 @@ public final class UnitOfWork implements UsedKeys.Holder {
                     if (lease != null) owner.handlerReturned();
                     return value;
                 }
+                own.set(owner);
+                owner.expectEnd();
                 if (!owner.isEmpty()) begun.beforeCommit(owner::release);
                 else if (owner.hasWritten()) owner.requireNoFailedStatement();
-                own.set(owner);
                 return value;
             } catch (Exception e) {
                 if (DatabaseOutage.isReadOnly(e)) discard(begun, e);
                 throw e;
             }
         };
-        R result = lease == null ? transactions.call(whole) : lease.transact(transactions, whole);
-        var committed = own.get();
-        if (committed != null) committed.committed();
-        return result;
+        try {
+            R result = lease == null ? transactions.call(whole) : lease.transact(transactions, whole);
+            if (own.get() instanceof OwnedTransaction owner) owner.committed();
+            return result;
+        } finally {
+            if (own.get() instanceof OwnedTransaction owner) owner.ended();
+        }
     }
 
     private OwnedTransaction ownerOf(Supplier<Connection> connection) {

@@ -12,7 +12,6 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
@@ -58,9 +57,6 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
         int bind(PreparedStatement statement, int before) throws SQLException;
     }
 
-    /** @param failure says what a failure of this statement means, for people */
-    private record Write(String sql, Binding binding, Supplier<String> failure) {}
-
     /** Returns null if writes on this connection must run at once. */
     public static @Nullable HeldWrites of(Connection transaction) throws SQLException {
         if (!(LastWrites.of(transaction) instanceof HeldWrites held) || !held.isHolding) return null;
@@ -75,7 +71,11 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
     }
 
     public void add(String sql, Binding binding, Supplier<String> failure) {
-        writes.add(new Write(sql, binding, failure));
+        add(new Write(sql, binding, failure, null));
+    }
+
+    public void add(Write write) {
+        writes.add(write);
     }
 
     /** Notes that Tidings can repeat this transaction without a double effect. */
@@ -137,14 +137,20 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
     public void commit() throws SQLException {
         // A write may fail before the server sees it, as with a value that cannot be bound.
         if (hasFailed) throw new IllegalStateException(FAILED + ", but the work continued. Nothing was committed.");
+        var last = List.copyOf(writes);
+        boolean isPlain = !last.isEmpty() && isPlain();
         // With the long timeout of a commit that cannot be repeated, a silent write would keep its locks for minutes.
-        if (!writes.isEmpty() && !(isRepeatable && isPlain())) sendHeld();
+        if (!(isRepeatable && isPlain)) sendHeld();
         var timeout = isRepeatable ? BoundedCalls.QUICK : NetworkTimeouts.LONGEST;
         timeouts.within(timeout, timeout, connection, open -> {
             send(true);
             open.commit(); // sends nothing if the transaction has ended
             return true;
         });
+        // No statement of the application came between these writes and the commit.
+        if (isPlain)
+            for (var write : last)
+                if (write.answer() != null) write.answer().committed().run();
     }
 
     /** Another wrapper may do something of its own in {@code commit()}, or prevent the commit. */
@@ -176,7 +182,7 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
         try {
             int sent = 0;
             while (writes.size() - sent > MOST_JOINED) sent = sendEqualOnes(sent);
-            sendJoined(writes.subList(sent, writes.size()), commits);
+            Write.sendJoined(connection, writes.subList(sent, writes.size()), commits);
             hasFailed = hadFailed;
         } catch (SQLException e) {
             // Only then does the caller end the silent session, which keeps its locks.
@@ -193,26 +199,9 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
     private int sendEqualOnes(int from) throws SQLException {
         var sql = writes.get(from).sql();
         int next = from;
-        try (var statement = connection.prepareStatement(sql)) {
-            for (; next < writes.size() && writes.get(next).sql().equals(sql); next++) {
-                var unused = writes.get(next).binding().bind(statement, 0);
-                statement.addBatch();
-            }
-            statement.executeBatch();
-        }
+        while (next < writes.size() && writes.get(next).sql().equals(sql)) next++;
+        Write.sendEqual(connection, writes.subList(from, next));
         return next;
-    }
-
-    private void sendJoined(List<Write> joined, boolean commits) throws SQLException {
-        if (joined.isEmpty()) return;
-        var sql = new StringJoiner(";");
-        for (var write : joined) sql.add(write.sql());
-        if (commits) sql.add("COMMIT");
-        try (var statement = connection.prepareStatement(sql.toString())) {
-            int bound = 0;
-            for (var write : joined) bound = write.binding().bind(statement, bound);
-            statement.execute();
-        }
     }
 
     /** The driver does not tell which statement has failed. */

@@ -21,8 +21,8 @@ public final class PostgresLanes implements Lanes {
      */
     private static final String RENEW = """
         with me as (
-            insert into {schema}.outbox_relay (owner, expires_at, shares)
-            values (?, clock_timestamp() + ? * interval '1 ms', ?)
+            insert into {schema}.outbox_relay (owner, expires_at, shares, knows_reservations)
+            values (?, clock_timestamp() + ? * interval '1 ms', ?, true)
             on conflict (owner) do update set expires_at = excluded.expires_at, shares = excluded.shares
             returning owner, shares),
         gone as (
@@ -31,11 +31,12 @@ public final class PostgresLanes implements Lanes {
             update {schema}.outbox_lane set expires_at = clock_timestamp() + ? * interval '1 ms'
              where owner = ? and expires_at > clock_timestamp()
             returning lane, epoch)
-        select alive.others + 1 as owners, alive.shares, held.lane, held.epoch,
+        select alive.others + 1 as owners, alive.shares, alive.has_old_relay, held.lane, held.epoch,
                exists (select from {schema}.outbox_lane l
                         where l.lane = 0 and l.owner <> me.owner and l.expires_at > clock_timestamp()) as stands_by
           from me
          cross join lateral (select count(*) filter (where r.owner <> me.owner) as others,
+                                    bool_or(not r.knows_reservations) as has_old_relay,
                                     bool_or(r.shares and (r.owner <> me.owner or me.shares)) as shares
                                from {schema}.outbox_relay r where r.expires_at > clock_timestamp()) alive
           left join held on true""";
@@ -69,6 +70,7 @@ public final class PostgresLanes implements Lanes {
     private final String take;
     private final String release;
     private final String leave;
+    private volatile boolean allowsReservations;
 
     public PostgresLanes(Database database, Schema schema) {
         this.database = database;
@@ -97,13 +99,19 @@ public final class PostgresLanes implements Lanes {
         });
     }
 
-    private static Share share(PreparedStatement statement) throws SQLException {
+    /** Returns whether the last renewal has found only relays that leave reserved rows alone. */
+    boolean allowsReservations() {
+        return allowsReservations;
+    }
+
+    private Share share(PreparedStatement statement) throws SQLException {
         int owners = 1;
         int share = 0;
         var held = new HashMap<Integer, Long>();
         try (var rows = statement.executeQuery()) {
             while (rows.next()) {
                 owners = rows.getInt("owners");
+                allowsReservations = !rows.getBoolean("has_old_relay");
                 if (rows.getBoolean("shares")) share = Math.ceilDiv(Lane.COUNT, owners);
                 else share = rows.getBoolean("stands_by") ? 0 : Lane.COUNT;
                 int lane = rows.getInt("lane");

@@ -1,21 +1,35 @@
 package dev.tidings.postgres.internal.outbox;
 
+import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.lanes;
+import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.longs;
+
+import dev.tidings.CircuitBreaker.State;
 import dev.tidings.Correlation;
+import dev.tidings.internal.outbox.Reservation;
+import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
+import dev.tidings.postgres.internal.jdbc.KnownServers;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
+import dev.tidings.postgres.internal.jdbc.Write;
 import dev.tidings.spi.store.Lane;
-import dev.tidings.spi.store.Outbox;
+import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The writing side of the outbox. All messages of a call are inserted in one round trip. */
-public final class PostgresOutbox implements Outbox {
+public final class PostgresOutbox implements ReservingOutbox {
 
     /**
      * The transaction gets its own id before it draws the row's id, because arguments are evaluated first. So when
@@ -28,40 +42,119 @@ public final class PostgresOutbox implements Outbox {
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
                 ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
+    /** As {@link #INSERT}. A message without a subject follows no other. */
+    private static final String RESERVE = """
+        insert into {schema}.outbox
+               (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
+                content_type, correlation_id, traceparent, tracestate, body, ticket, reserved_until)
+        values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
+                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
+                case when ? or {schema}.outbox_is_next({server}, ?, ?::regclass, ?, ?, ?)
+                     then clock_timestamp() + interval '%d ms' end)
+        returning case when reserved_until is not null then id end""".formatted(LASTS.toMillis());
+
+    private final Database database;
+    private final PostgresLanes lanes;
     private final String insert;
+    private final String reserve;
+    private final String find;
+    private final String settle;
     private final Sequences checked;
     private final String[] sequences = new String[Lane.COUNT];
 
-    public PostgresOutbox(Schema schema, Sequences checked) {
+    public PostgresOutbox(Database database, Schema schema, Sequences checked, PostgresLanes lanes) {
+        this.database = database;
+        this.lanes = lanes;
         this.checked = checked;
         this.insert = schema.in(INSERT);
+        this.reserve = schema.in(KnownServers.in(RESERVE));
+        this.find = schema.in("select * from {schema}.outbox_find(?, ?)");
+        this.settle = schema.in("select {schema}.outbox_settle(?, ?, ?, ?, ?, ?)");
         for (int lane = 0; lane < Lane.COUNT; lane++) sequences[lane] = schema.in("{schema}.outbox_id_") + lane;
     }
 
     @Override
     public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
-        checked.beforeDrawing(transaction);
-        var held = HeldWrites.of(transaction);
-        if (held != null) {
-            for (var message : messages)
-                held.add(
-                        insert,
-                        (statement, before) -> bind(statement, before, message),
-                        () -> "publish " + message + ": cannot be stored in the outbox");
+        var writes = new ArrayList<Write>(messages.size());
+        for (var each : messages)
+            writes.add(new Write(insert, (statement, before) -> bind(statement, before, each), failureOf(each), null));
+        insert(transaction, writes);
+    }
+
+    @Override
+    public void reserve(Connection transaction, List<Reservation> messages) throws SQLException {
+        if (!lanes.allowsReservations()) {
+            add(transaction, messages.stream().map(Reservation::message).toList());
             return;
         }
-        try (var statement = transaction.prepareStatement(insert)) {
-            if (messages.size() == 1) {
-                bind(statement, 0, messages.getFirst());
-                statement.executeUpdate();
-                return;
+        var writes = new ArrayList<Write>(messages.size());
+        for (var each : messages)
+            writes.add(new Write(
+                    reserve,
+                    (statement, before) -> bind(statement, before, each),
+                    failureOf(each.message()),
+                    new Write.Answer(each::grant, each::committed)));
+        insert(transaction, writes);
+    }
+
+    private void insert(Connection transaction, List<Write> writes) throws SQLException {
+        checked.beforeDrawing(transaction);
+        var held = HeldWrites.of(transaction);
+        if (held == null) Write.sendEqual(transaction, writes);
+        else writes.forEach(held::add);
+    }
+
+    private static Supplier<String> failureOf(PendingMessage message) {
+        return () -> "publish " + message + ": cannot be stored in the outbox";
+    }
+
+    @Override
+    public Map<OutboxRecord.Key, Found> find(List<OutboxRecord.Key> keys) throws SQLException {
+        return database.call(connection -> {
+            try (var statement = connection.prepareStatement(find)) {
+                statement.setObject(1, lanes(keys, OutboxRecord.Key::lane));
+                statement.setObject(2, longs(keys, OutboxRecord.Key::id));
+                var found = HashMap.<OutboxRecord.Key, Found>newHashMap(keys.size());
+                try (var rows = statement.executeQuery()) {
+                    while (rows.next()) {
+                        var state = rows.getBoolean(3) ? State.RESERVED : rows.wasNull() ? State.FREE : State.EXPIRED;
+                        found.put(keys.get(rows.getInt(1) - 1), new Found(rows.getLong(2), state));
+                    }
+                }
+                return found;
             }
-            for (var message : messages) {
-                bind(statement, 0, message);
-                statement.addBatch();
+        });
+    }
+
+    @Override
+    public void settle(List<Reservation> confirmed, List<Reservation> released, List<Reservation> extended)
+            throws SQLException {
+        var all = Stream.of(confirmed, released, extended).flatMap(List::stream).toList();
+        database.call(connection -> {
+            try (var statement = connection.prepareStatement(settle)) {
+                statement.setObject(1, lanes(all, each -> each.key().lane()));
+                statement.setObject(2, longs(all, each -> each.key().id()));
+                statement.setObject(3, longs(all, Reservation::ticket));
+                statement.setInt(4, confirmed.size());
+                statement.setInt(5, released.size());
+                statement.setLong(6, LASTS.toMillis());
+                return statement.execute();
             }
-            statement.executeBatch();
-        }
+        });
+    }
+
+    private int bind(PreparedStatement statement, int before, Reservation wanted) throws SQLException {
+        var pending = wanted.message();
+        int lane = Reservation.lane(pending);
+        int i = bind(statement, before, pending);
+        statement.setLong(++i, wanted.ticket());
+        statement.setBoolean(++i, pending.subject() == null);
+        statement.setShort(++i, (short) lane);
+        statement.setString(++i, sequences[lane]);
+        statement.setString(++i, pending.subject());
+        statement.setLong(++i, wanted.firstTicket());
+        statement.setLong(++i, wanted.ticket());
+        return i;
     }
 
     private int bind(PreparedStatement statement, int before, PendingMessage pending) throws SQLException {

@@ -131,14 +131,14 @@ public final class PostgresOutboxRecords implements OutboxRecords {
     }
 
     /** The driver sends arrays of primitives in binary form, which the server need not parse. */
-    private static <T> long[] longs(Collection<T> values, ToLongFunction<T> column) {
+    static <T> long[] longs(Collection<T> values, ToLongFunction<T> column) {
         var array = new long[values.size()];
         int i = 0;
         for (var value : values) array[i++] = column.applyAsLong(value);
         return array;
     }
 
-    private static <T> short[] lanes(Collection<T> values, ToIntFunction<T> column) {
+    static <T> short[] lanes(Collection<T> values, ToIntFunction<T> column) {
         var array = new short[values.size()];
         int i = 0;
         for (var value : values) array[i++] = (short) column.applyAsInt(value);

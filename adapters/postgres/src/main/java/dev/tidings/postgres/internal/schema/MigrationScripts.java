@@ -42,7 +42,8 @@ public final class MigrationScripts {
             "V23__trends.sql",
             "V24__active_relay.sql",
             "V25__changes.sql",
-            "V26__broker_notes.sql");
+            "V26__broker_notes.sql",
+            "V27__reservations.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -61,15 +61,16 @@ public final class IdempotentReceiver {
     private final UnitOfWork unitOfWork;
     private final @Nullable Memory memory;
     private final @Nullable Unhandled unhandled;
+    private final @Nullable FirstCopies firstCopies;
     private volatile @Nullable LookAhead ahead;
     private final Map<MessageIdentity, CountDownLatch> underWay = new ConcurrentHashMap<>();
 
     /** The inbox with its reader and its keeper, which all consumers share. */
-    public record Memory(Inbox inbox, SharedInboxQuery looks, InboxKeeper keeper) {
+    public record Memory(Inbox inbox, SharedInboxQuery looks, InboxKeeper keeper, Environment environment) {
 
         public static Memory of(Inbox inbox, Duration retention, Broker broker, Environment environment) {
             var keeper = new InboxKeeper(inbox, retention, new SlowestPartition(broker, environment));
-            return new Memory(inbox, new SharedInboxQuery(inbox), keeper);
+            return new Memory(inbox, new SharedInboxQuery(inbox), keeper, environment);
         }
 
         String consumerOf(String queue, @Nullable String type) {
@@ -97,6 +98,7 @@ public final class IdempotentReceiver {
         this.unitOfWork = unitOfWork;
         this.memory = memory;
         this.unhandled = unhandled;
+        this.firstCopies = memory == null || blocking ? null : new FirstCopies(memory.environment());
     }
 
     /** Lets queries also ask for waiting deliveries. Only for a queue whose messages all take turns, in any order. */
@@ -119,6 +121,7 @@ public final class IdempotentReceiver {
         } finally {
             var early = ahead;
             if (early != null) early.turnEnded(key.id());
+            if (firstCopies != null) firstCopies.saw(message);
             underWay.remove(key);
             mine.countDown();
         }
@@ -130,6 +133,8 @@ public final class IdempotentReceiver {
         var claim = inbound.claim();
         if (claim != null) return isHandled(claim, message, memory) ? skipDuplicate(inbound, message) : HANDLE;
         var sought = sought(message);
+        boolean hasOwnInbox = sought.key().consumer().equals(queue); // linked queues may each get a first copy
+        if (firstCopies != null && hasOwnInbox && firstCopies.isFirst(inbound, message)) return HANDLE;
         var early = ahead;
         if (early != null && early.isUnseen(inbound, sought.key(), memory.looks())) return begin(inbound, message);
         return switch (fromStore(() -> memory.looks().look(sought, early))) {
@@ -249,6 +254,7 @@ public final class IdempotentReceiver {
 
     /** Reports a commit, so that the inbox knows how far this consumer has come. */
     public void committed(Message<?> message) {
+        if (firstCopies != null) firstCopies.saw(message);
         if (memory != null) memory.keeper().handled(InboxKey.of(queue, message));
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
 import dev.tidings.internal.monitoring.HeldMessage;
+import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
@@ -169,11 +170,14 @@ public abstract sealed class InboundMessage {
     /** Returns the message as the store keeps it. */
     public final UnhandledMessage unhandled(boolean blocking) {
         var message = content().message();
-        if (message != null) return UnhandledMessage.of(incoming(), message, blocking);
+        var given = incoming();
+        var kept = new IncomingMessage(
+                given.queue(), given.exchange(), given.routingKey(), Copy.unmarked(given.properties()), given.body());
+        if (message != null) return UnhandledMessage.of(kept, message, blocking);
         var known = withAttributes().properties();
         var subject = subject();
         return new UnhandledMessage(
-                incoming(), null, known.type(), subject, known.correlationId(), blocking && subject != null);
+                kept, null, known.type(), subject, known.correlationId(), blocking && subject != null);
     }
 
     /**

@@ -179,6 +179,7 @@ public final class SpringTransaction
         // Spring commits the connection even if a callback has swallowed a failure.
         if (checked != null && status.isRollbackOnly())
             owner.refuseCommit("A callback has marked the transaction rollback-only.");
+        owner.expectEnd();
         owner.store(this::writeChanges);
         Runnable last = () -> {
             owner.store(() -> {});

@@ -1,0 +1,233 @@
+package dev.tidings.internal.outbox;
+
+import dev.tidings.RelaySettings;
+import dev.tidings.internal.text.OrderKey;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.store.PendingMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages that this instance means to send itself, from before their insert until their rows are deleted or released.
+ * It decides what leaves next, and waits for nothing. Thread-safe.
+ */
+final class OpenSends {
+
+    /** The relay sends the messages of a larger transaction with less work. */
+    private static final int MOST_AT_ONCE = 100;
+
+    /** With an older message, broker or database are behind, and the relay's batches serve them better. */
+    private static final long BEHIND_AFTER = Duration.ofMillis(250).toNanos();
+
+    /** A later message might meet the end of its reservation. */
+    private static final long LEAVES_WITHIN = ReservingOutbox.LASTS.toNanos() / 2;
+
+    private static final long EXTENDED_EVERY = ReservingOutbox.LASTS.toNanos() / 4;
+    private static final long LONGEST_WAIT = Duration.ofMinutes(1).toNanos();
+    private static final long PAUSE_AFTER_FAILURE = Duration.ofSeconds(1).toNanos();
+
+    private final RelaySettings settings;
+    private final Environment environment;
+    private final Set<Send> all = new LinkedHashSet<>();
+    private final Set<Send> unsent = new LinkedHashSet<>();
+    private final Map<String, Send> lastOfLine = new HashMap<>();
+    private long bytes;
+    private long pausedUntil;
+
+    private enum Stage {
+        IN_TRANSACTION,
+        WAITING,
+        SENT,
+        CONFIRMED,
+        LEFT_TO_RELAY
+    }
+
+    /** One message. Its fields are guarded by the enclosing object. */
+    static final class Send {
+
+        final Reservation row;
+        final boolean hasNewId;
+        private final String line;
+        private final long openedAt;
+        private @Nullable Send previous; // of its line, until this one leaves
+        private Stage stage = Stage.IN_TRANSACTION;
+        private long reservedAt;
+
+        private Send(Reservation row, boolean hasNewId, @Nullable Send previous, long now) {
+            this.row = row;
+            this.hasNewId = hasNewId;
+            this.line = Reservation.line(row.message());
+            this.previous = previous;
+            this.openedAt = now;
+            this.reservedAt = now;
+        }
+
+        /** As on the relay's way, only a real subject waits for confirms. */
+        private boolean hasTurn() {
+            return previous == null
+                    || previous.stage == Stage.CONFIRMED
+                    || (previous.stage == Stage.SENT && OrderKey.realSubject(line) == null);
+        }
+    }
+
+    /** The work for one statement. */
+    record Settlement(List<Send> confirmed, List<Send> released, List<Send> extended, long at) {
+
+        boolean isEmpty() {
+            return confirmed.isEmpty() && released.isEmpty() && extended.isEmpty();
+        }
+    }
+
+    OpenSends(RelaySettings settings, Environment environment) {
+        this.settings = settings;
+        this.environment = environment;
+        this.pausedUntil = environment.nanoTime();
+    }
+
+    /** Puts messages at the ends of their lines, before their insert. Returns none if they must take the relay's way. */
+    synchronized List<Send> open(List<PendingMessage> messages, Predicate<PendingMessage> hasNewId) {
+        long now = environment.nanoTime();
+        if (now - pausedUntil < 0 || isBehind(now) || !hasRoomFor(messages)) return List.of();
+        var sends = new ArrayList<Send>(messages.size());
+        for (var message : messages) {
+            var previous = lastOfLine.get(Reservation.line(message));
+            long ticket = previous == null ? environment.random().nextLong(1, 1L << 62) : previous.row.ticket() + 1;
+            var row = new Reservation(message, previous == null ? ticket : previous.row.firstTicket(), ticket);
+            var send = new Send(row, hasNewId.test(message), previous, now);
+            all.add(send);
+            bytes += sizeOf(message);
+            unsent.add(send);
+            lastOfLine.put(send.line, send);
+            sends.add(send);
+        }
+        return sends;
+    }
+
+    private boolean isBehind(long now) {
+        for (var oldest : all) if (oldest.stage != Stage.IN_TRANSACTION) return now - oldest.openedAt > BEHIND_AFTER;
+        return false;
+    }
+
+    private boolean hasRoomFor(List<PendingMessage> messages) {
+        long needed = bytes;
+        for (var message : messages) needed += sizeOf(message);
+        return messages.size() <= Math.min(MOST_AT_ONCE, settings.batch() - all.size())
+                && needed <= settings.batchBytes();
+    }
+
+    private static int sizeOf(PendingMessage message) {
+        return message.message().body().length;
+    }
+
+    /** Notes the end of their transaction. Returns the messages that only the relay will send. */
+    synchronized List<PendingMessage> ended(List<Send> sends, boolean hasCommitted) {
+        var others = new ArrayList<PendingMessage>();
+        for (var send : sends) {
+            if (hasCommitted && send.row.isGranted() && send.stage == Stage.IN_TRANSACTION) {
+                send.stage = Stage.WAITING;
+                continue;
+            }
+            leave(send);
+            others.add(send.row.message());
+            if (!send.row.isGranted()) forget(send);
+            else if (all.add(send)) bytes += sizeOf(send.row.message()); // its commit was slow; it needs a release
+        }
+        return others;
+    }
+
+    /** Returns the messages that are said to be committed, without proof. */
+    synchronized List<Send> unproven() {
+        var some = new ArrayList<Send>();
+        for (var send : unsent) if (send.stage == Stage.WAITING && !send.row.isCommitted()) some.add(send);
+        return some;
+    }
+
+    /** Returns a message that must be sent now, or null. */
+    synchronized @Nullable Send next() {
+        long now = environment.nanoTime();
+        for (var send : unsent) {
+            if (send.stage != Stage.WAITING || !send.row.isCommitted() || !send.hasTurn() || isLate(send, now))
+                continue;
+            send.stage = Stage.SENT;
+            send.previous = null;
+            unsent.remove(send);
+            return send;
+        }
+        return null;
+    }
+
+    private static boolean isLate(Send send, long now) {
+        return now - send.openedAt > LEAVES_WITHIN;
+    }
+
+    /** Returns whether a committed message waits for the confirm of another. */
+    synchronized boolean awaitsConfirm() {
+        for (var send : unsent)
+            if (send.stage == Stage.WAITING && send.previous != null && send.previous.stage == Stage.SENT) return true;
+        return false;
+    }
+
+    /** Returns whether another message may follow it. */
+    synchronized boolean confirmed(Send send) {
+        if (send.stage == Stage.SENT) send.stage = Stage.CONFIRMED;
+        return !send.equals(lastOfLine.get(send.line));
+    }
+
+    /** Leaves the message to the relay, and for a moment all new ones: only the relay can hold a row. */
+    synchronized void failed(Send send) {
+        pausedUntil = environment.nanoTime() + PAUSE_AFTER_FAILURE;
+        leave(send);
+    }
+
+    /** The next message of its line begins with other tickets, which the store refuses while this row is there. */
+    private void leave(Send send) {
+        send.stage = Stage.LEFT_TO_RELAY;
+        send.previous = null;
+        unsent.remove(send);
+        var last = lastOfLine.get(send.line);
+        if (last != null && last.row.firstTicket() == send.row.firstTicket()) lastOfLine.remove(send.line);
+    }
+
+    /** @param givesUp whether all unconfirmed messages go to the relay */
+    synchronized Settlement due(boolean givesUp) {
+        long now = environment.nanoTime();
+        var due = new Settlement(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), now);
+        for (var send : List.copyOf(all)) {
+            boolean isUncommitted = send.stage == Stage.IN_TRANSACTION;
+            if (send.stage != Stage.CONFIRMED && (givesUp || isStuck(send, now))) leave(send);
+            if (send.stage == Stage.CONFIRMED) due.confirmed().add(send);
+            else if (send.stage == Stage.LEFT_TO_RELAY && isUncommitted) forget(send);
+            else if (send.stage == Stage.LEFT_TO_RELAY) due.released().add(send);
+            else if (send.stage == Stage.SENT && now - send.reservedAt > EXTENDED_EVERY)
+                due.extended().add(send);
+        }
+        return due;
+    }
+
+    private static boolean isStuck(Send send, long now) {
+        if (send.stage == Stage.SENT) return now - send.openedAt > LONGEST_WAIT;
+        return isLate(send, now) || (send.previous != null && send.previous.stage == Stage.LEFT_TO_RELAY);
+    }
+
+    synchronized void settled(Settlement done) {
+        done.confirmed().forEach(this::forget);
+        done.released().forEach(this::forget);
+        for (var send : done.extended()) send.reservedAt = done.at();
+    }
+
+    private void forget(Send send) {
+        if (all.remove(send)) bytes -= sizeOf(send.row.message());
+        lastOfLine.remove(send.line, send);
+    }
+
+    synchronized boolean isEmpty() {
+        return all.isEmpty();
+    }
+}

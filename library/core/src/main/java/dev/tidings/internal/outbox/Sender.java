@@ -1,0 +1,197 @@
+package dev.tidings.internal.outbox;
+
+import dev.tidings.RelaySettings;
+import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.background.FailurePauses;
+import dev.tidings.internal.outbox.OpenSends.Send;
+import dev.tidings.internal.outbox.ReservingOutbox.Found;
+import dev.tidings.internal.outbox.ReservingOutbox.State;
+import dev.tidings.internal.publish.Copy;
+import dev.tidings.internal.publish.LocalDelivery;
+import dev.tidings.internal.publish.ReplyAddress;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.PublishOutcome;
+import dev.tidings.spi.store.PendingMessage;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the messages that this instance commits, from memory (ADR 43). Anybody may send a committed message once all
+ * earlier messages of its subject are confirmed, and a granted reservation proves that no other instance has one. At any
+ * doubt or failure, the row is left to the relay.
+ *
+ * <p>One thread calls the broker, and another deletes the rows. So a caller waits for neither, and reservations are extended
+ * while the broker blocks. Thread-safe.
+ */
+final class Sender {
+
+    private static final Logger log = LoggerFactory.getLogger(Relay.class);
+
+    /** Confirmed rows stay in the outbox meanwhile, and a crash publishes them again. */
+    private static final Duration SETTLES_EVERY = Duration.ofMillis(25);
+
+    private static final Duration LOOKS_EVERY = Duration.ofMillis(250);
+    private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
+    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(2);
+
+    private final ReservingOutbox outbox;
+    private final Broker broker;
+    private final @Nullable LocalDelivery local;
+    private final Consumer<List<PendingMessage>> wakeRelay;
+    private final Environment environment;
+    private final OpenSends open;
+    private final BackgroundTask sending;
+    private final BackgroundTask settling;
+    private volatile boolean isRunning;
+    private volatile boolean settlesSoon; // without being woken
+
+    Sender(
+            ReservingOutbox outbox,
+            Broker broker,
+            Consumer<List<PendingMessage>> wakeRelay,
+            RelaySettings settings,
+            Environment environment) {
+        this.outbox = outbox;
+        this.broker = broker;
+        this.local = broker.adapterPort(LocalDelivery.class);
+        this.wakeRelay = wakeRelay;
+        this.environment = environment;
+        this.open = new OpenSends(settings, environment);
+        this.sending = task("tidings-sender", this::sendAll);
+        this.settling = task("tidings-settler", new Settling());
+    }
+
+    private BackgroundTask task(String name, BackgroundTask.Pass pass) {
+        return BackgroundTask.onOwnThread(
+                name, environment, new FailurePauses(SETTLES_EVERY, ReservingOutbox.LASTS), pass);
+    }
+
+    void start() {
+        sending.start();
+        settling.start();
+        isRunning = true;
+    }
+
+    /** Takes no more messages. Those that are not confirmed soon go to the relay. */
+    void close(Duration timeout) {
+        isRunning = false;
+        settling.stop();
+        try {
+            if (!settling.awaitEnd(timeout)) settling.interrupt();
+        } catch (InterruptedException e) {
+            settling.interrupt();
+            Thread.currentThread().interrupt();
+        }
+        sending.stop();
+    }
+
+    /** Returns none if the messages take the relay's way. Otherwise the caller reserves their rows, and reports the end. */
+    List<Send> open(List<PendingMessage> messages, Predicate<PendingMessage> hasNewId) {
+        if (!isRunning || !broker.takesMessages()) return List.of();
+        for (var message : messages) if (ReplyAddress.isSentOnce(message)) return List.of();
+        return open.open(messages, hasNewId);
+    }
+
+    void reserve(Connection transaction, List<Send> sends) throws SQLException {
+        outbox.reserve(transaction, rowsOf(sends));
+    }
+
+    /** @param hasCommitted false also if nobody knows */
+    void ended(List<Send> sends, boolean hasCommitted) {
+        var others = open.ended(sends, hasCommitted);
+        if (others.size() < sends.size()) sending.wake();
+        if (hasCommitted && !others.isEmpty()) wakeRelay.accept(others);
+        settleSoon();
+    }
+
+    private void settleSoon() {
+        if (!settlesSoon) settling.wake();
+    }
+
+    private Duration sendAll() throws SQLException {
+        prove(open.unproven());
+        for (var send = open.next(); send != null; send = open.next()) send(send);
+        if (local != null && open.awaitsConfirm()) local.confirmNow();
+        return UNTIL_WOKEN;
+    }
+
+    /** A framework or a wrapper may report a commit that has not happened, or that lacks the row. The table knows. */
+    private void prove(List<Send> sends) throws SQLException {
+        if (sends.isEmpty()) return;
+        try {
+            var found = outbox.find(sends.stream().map(each -> each.row.key()).toList());
+            for (var send : sends)
+                if (new Found(send.row.ticket(), State.RESERVED).equals(found.get(send.row.key())))
+                    send.row.committed();
+        } finally {
+            for (var send : sends) if (!send.row.isCommitted()) decide(send, false);
+        }
+    }
+
+    private void send(Send send) {
+        var message = send.row.message();
+        PublishBatch.verdict(broker, send.hasNewId ? Copy.FIRST.mark(message) : message)
+                .whenComplete((outcome, failure) -> decide(send, failure == null && isDone(message, outcome)));
+    }
+
+    private static boolean isDone(PendingMessage message, PublishOutcome outcome) {
+        return outcome instanceof PublishOutcome.Confirmed
+                || (outcome instanceof PublishOutcome.Unroutable && !message.mustRoute());
+    }
+
+    private void decide(Send send, boolean isDone) {
+        if (!isDone) open.failed(send);
+        else if (open.confirmed(send)) sending.wake();
+        settleSoon();
+    }
+
+    private static List<Reservation> rowsOf(List<Send> sends) {
+        return sends.stream().map(each -> each.row).toList();
+    }
+
+    /** After a quiet time, a row goes at once: a follower from another instance may wait for that. */
+    private final class Settling implements BackgroundTask.Pass {
+
+        @Override
+        public Duration run() throws SQLException {
+            settlesSoon = false;
+            if (settle(false)) return SETTLES_EVERY;
+            return open.isEmpty() ? UNTIL_WOKEN : LOOKS_EVERY;
+        }
+
+        /** Returns whether there was any work. */
+        private boolean settle(boolean givesUp) throws SQLException {
+            var due = open.due(givesUp);
+            if (due.isEmpty()) return false;
+            settlesSoon = true;
+            var released = rowsOf(due.released());
+            outbox.settle(rowsOf(due.confirmed()), released, rowsOf(due.extended()));
+            open.settled(due);
+            wakeRelay.accept(released.stream().map(Reservation::message).toList());
+            return true;
+        }
+
+        @Override
+        public void end(boolean interrupted) {
+            long deadline = environment.nanoTime() + LONGEST_DRAIN.toNanos();
+            try {
+                while (!interrupted && !open.isEmpty()) {
+                    if (local != null) local.confirmNow();
+                    if (!settle(environment.nanoTime() - deadline > 0))
+                        environment.await(new CountDownLatch(1), SETTLES_EVERY);
+                }
+            } catch (SQLException | InterruptedException e) {
+                log.debug("reservations are left to expire: {}", e.toString());
+            }
+        }
+    }
+}
