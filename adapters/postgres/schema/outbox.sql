@@ -27,6 +27,8 @@ create table outbox (
     attempts       smallint not null default 0,
     -- Set when the relay has given the row up. Such a row does not block its subject.
     given_up_at    timestamptz,
+    ticket         bigint,
+    reserved_until timestamptz,
     PRIMARY KEY (lane, id)
 ) with (
     autovacuum_vacuum_scale_factor = 0,
@@ -88,9 +90,10 @@ create table outbox_lane (
 
 -- Running instances. Each counts them to compute its share of the lanes.
 create table outbox_relay (
-    owner      text not null,
-    expires_at timestamptz not null,
-    shares     boolean not null default true,
+    owner              text not null,
+    expires_at         timestamptz not null,
+    shares             boolean not null default true,
+    knows_reservations boolean not null default false,
     PRIMARY KEY (owner)
 ) with (
     fillfactor = 50,
@@ -289,6 +292,20 @@ begin
              where exists (select from floors));
 end $$;
 
+-- Returns the reservations of those rows that exist. "number" counts the arguments from 1.
+create function outbox_find(lanes smallint[], ids bigint[])
+    returns TABLE(number integer, ticket bigint, is_reserved boolean)
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+begin
+    return query
+    select k.number::int, o.ticket, o.reserved_until > clock_timestamp()
+      from unnest(lanes, ids) with ordinality k(lane, id, number)
+     cross join lateral (select o.ticket, o.reserved_until from outbox o where o.lane = k.lane and o.id = k.id offset 0) o;
+end $$;
+
 -- Returns the floors that are worth using, and that nothing speaks against. Without a floor a lane is read from its
 -- lowest id, which is always right.
 --
@@ -482,6 +499,38 @@ begin
     end if;
 end $$;
 
+-- Returns whether a new row may be sent from memory: all waiting rows of its subject must be earlier ones of the same
+-- sender. A row without a subject leads the followers that name its id.
+--
+-- It reads the lane from its floor, and says no if that is too far, or if an older snapshot could hide a row. A floor
+-- counts only on the server and with the sequence for which it was stored.
+create function outbox_is_next(server bigint, of_lane smallint, counter regclass, of_subject text, first_ticket bigint,
+        own_ticket bigint)
+    returns boolean
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+declare
+    floor_id bigint;
+begin
+    if current_setting('transaction_isolation') not like 'read %' then
+        return false;
+    end if;
+    select case when f.origin = concat_ws(' ', server, pg_relation_filenode('outbox'), pg_relation_filenode(counter))
+                then f.id end into floor_id
+      from outbox_floor f where f.lane between of_lane and of_lane order by f.lane desc limit 1;
+    floor_id := coalesce(floor_id, 0);
+    if coalesce(pg_sequence_last_value(counter), 0) - floor_id not between 0 and 1000 then
+        return false;
+    end if;
+    perform from outbox o
+      where o.lane = of_lane and o.id > floor_id and coalesce(o.subject, 'tidings:after:' || o.message_id) = of_subject
+        and (o.reserved_until is null or o.ticket not between first_ticket and own_ticket)
+      order by o.id desc limit 1;
+    return not found;
+end $$;
+
 -- Returns one number for all rows of a lane that fail for the same cause: same route and same reason, apart from
 -- digits. When one of them can be published, the others probably can, too. The numbers of a lane are within 2^31 of
 -- lane * 2^32.
@@ -542,6 +591,33 @@ begin
         perform outbox_free(held_lanes, subjects, obstacles);
     end if;
     return removed;
+end $$;
+
+-- Deletes a sender's first rows, releases the next ones, and extends the rest. Held rows belong to the relay, and
+-- locked ones are left to it.
+--
+-- It does not wait for the disk. A crash brings rows back, and each relay then reads its lanes again.
+create function outbox_settle(lanes smallint[], ids bigint[], tickets bigint[], confirmed integer, released integer,
+        lasts_ms bigint)
+    returns void
+    language plpgsql
+    set search_path = tidings set plan_cache_mode = force_generic_plan set enable_seqscan = off
+        set enable_bitmapscan = off set jit = off
+as $$
+declare
+    places tid[];
+begin
+    perform set_config('synchronous_commit', 'off', true);
+    places := array(select (select o.ctid from outbox o
+                             where o.lane = k.lane and o.id = k.id and o.ticket = k.ticket and o.held_until is null
+                               for update skip locked)
+                      from unnest(lanes, ids, tickets) k(lane, id, ticket));
+    delete from outbox o where o.ctid = any(places[:confirmed]);
+    if cardinality(places) > confirmed then
+        update outbox o set reserved_until = null where o.ctid = any(places[confirmed + 1:confirmed + released]);
+        update outbox o set reserved_until = clock_timestamp() + lasts_ms * interval '1 ms'
+         where o.ctid = any(places[confirmed + released + 1:]) and o.reserved_until > clock_timestamp();
+    end if;
 end $$;
 
 -- Stores floors of lanes that this owner still holds. A floor stays below the held rows of its lane, because a person

@@ -1,6 +1,7 @@
 package dev.tidings.rabbitmq;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.tidings.internal.publish.Copy;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import java.time.Duration;
@@ -43,8 +44,11 @@ final class Publish {
         return priority;
     }
 
+    /** A suspect is no first copy when it is written again. */
     OutgoingMessage message() {
-        return message;
+        if (!suspected) return message;
+        var properties = Copy.unmarked(message.properties());
+        return new OutgoingMessage(message.exchange(), message.routingKey(), properties, message.body());
     }
 
     CompletionStage<PublishOutcome> verdict() {

@@ -4,6 +4,8 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.postgres.internal.jdbc.Schema;
+import dev.tidings.postgres.internal.queues.BrokerTables;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,8 +60,11 @@ final class SchemaCommand implements Runnable {
 
     private String script() {
         if (!broker) return Migrations.script(schema, after);
-        if (after != 0) throw new ParameterException(spec.commandLine(), "--after does not apply to --broker.");
+        if (after < 0 || after > 1)
+            throw new ParameterException(spec.commandLine(), "With --broker, --after must be 0 or 1.");
         boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--schema");
-        return "begin;\n" + PostgresBroker.script(isNamed ? schema : PostgresBroker.DEFAULT_SCHEMA) + "\ncommit;\n";
+        var queues = new Schema(isNamed ? schema : PostgresBroker.DEFAULT_SCHEMA);
+        return "begin;\n" + (after == 0 ? BrokerTables.script(queues) : BrokerTables.updateScript(queues))
+                + "\ncommit;\n";
     }
 }

@@ -7,6 +7,7 @@ import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.publish.LocalDelivery;
 import dev.tidings.internal.sharing.QueueReaders;
 import dev.tidings.internal.sharing.ReaderTags;
 import dev.tidings.postgres.PostgresBroker;
@@ -138,6 +139,7 @@ public final class BrokerClient implements Broker {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == LocalDelivery.class) return port.cast(writer);
         if (port == ReaderTags.class) return port.cast(reader.tags());
         if (port == QueueReaders.class) return port.cast(new PostgresQueueReaders(database, statements, this));
         return port == QueueAdmin.class

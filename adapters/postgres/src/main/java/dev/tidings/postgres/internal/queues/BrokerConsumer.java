@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.queues;
 
+import dev.tidings.internal.publish.Copy;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
@@ -9,13 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One row of the table {@code consumer}, with its unsettled deliveries and its gathered acks. Thread-safe. */
+/**
+ * One row of the table {@code consumer}, with its unsettled deliveries and its gathered acks. It gets
+ * messages from the reader, or from {@link OwnConsumers} during a loan, but never from both at once. Thread-safe.
+ */
 final class BrokerConsumer {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresBroker.class);
@@ -23,6 +28,9 @@ final class BrokerConsumer {
 
     /** How long work may wait for more. Deleting many rows costs little more than deleting one. */
     static final Duration LINGER = Duration.ofMillis(20);
+
+    private static final long AWAITS_READER_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long BETWEEN_AWAITS_NANOS = Duration.ofMillis(100).toNanos();
 
     /** @param bindings null unless the queue is temporary */
     record Request(
@@ -50,6 +58,11 @@ final class BrokerConsumer {
     private long firstAckAt;
     private int unsettled;
     private boolean expectsMessages = true;
+    private boolean hasTurn; // once it has, it keeps it
+    private boolean hasBacklog;
+    private boolean isTaking;
+    private boolean isLent;
+    private long awaitedAt = System.nanoTime() - BETWEEN_AWAITS_NANOS;
 
     BrokerConsumer(BrokerConsumption consumption, Request request, long queue, Runnable changed) {
         this.consumption = consumption;
@@ -78,7 +91,15 @@ final class BrokerConsumer {
         return request.session().isOpen();
     }
 
-    private boolean isOpen() {
+    void endSession() {
+        request.session().end();
+    }
+
+    boolean isExclusive() {
+        return request.isExclusive();
+    }
+
+    boolean isOpen() {
         return !hasEnded && !consumption.isGivenBack() && hasSession();
     }
 
@@ -105,7 +126,7 @@ final class BrokerConsumer {
     }
 
     private int wanted() {
-        return expectsMessages && !consumption.isClosed() && !hasEnded
+        return expectsMessages && !isLent && !consumption.isClosed() && !hasEnded
                 ? Math.min(consumption.prefetch() - unsettled, LARGEST_TAKE)
                 : 0;
     }
@@ -115,32 +136,98 @@ final class BrokerConsumer {
         var turn = new Turn(this, acksWait ? List.of() : List.copyOf(acks), List.copyOf(requeues), wanted());
         if (!acksWait) acks.clear();
         requeues.clear();
-        if (turn.wanted() > 0) expectsMessages = false;
+        isTaking = turn.wanted() > 0;
+        if (isTaking) expectsMessages = false;
         return turn;
     }
 
     synchronized List<Claim> took(Turn turn, List<Long> ids, int redelivered) {
         unsettled += ids.size();
-        if (!ids.isEmpty() && ids.size() == turn.wanted()) expectsMessages = true;
+        hasTurn |= !ids.isEmpty();
+        if (turn.wanted() > 0) hasBacklog = ids.size() == turn.wanted();
+        expectsMessages |= hasBacklog;
         return IntStream.range(0, ids.size())
                 .mapToObj(i -> new Claim(this, ids.get(i), i < redelivered))
                 .toList();
     }
 
+    /** Reports that the messages of the last turn are delivered. */
+    synchronized void turnEnded() {
+        isTaking = false;
+        notifyAll();
+    }
+
+    synchronized boolean isLendable() {
+        return hasTurn && request.session().hasShortWays() && isOpen() && !consumption.isClosed();
+    }
+
+    /** Now and then lets the reader finish. Under a steady load, each row would otherwise force the next message into one. */
+    synchronized void awaitReader() {
+        long now = System.nanoTime();
+        if (!isCatchingUp() || now - awaitedAt < BETWEEN_AWAITS_NANOS) return;
+        awaitedAt = now;
+        try {
+            while (isCatchingUp() && System.nanoTime() - now < AWAITS_READER_NANOS)
+                TimeUnit.NANOSECONDS.timedWait(this, now + AWAITS_READER_NANOS - System.nanoTime());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isCatchingUp() {
+        return !hasBacklog && (isTaking || hasUrgentWork());
+    }
+
+    /** Returns the room for deliveries, and keeps the reader from taking until {@link #endLoan}. 0 if rows may wait. */
+    synchronized int borrow() {
+        int room = expectsMessages || isTaking ? 0 : consumption.prefetch() - unsettled;
+        isLent = room > 0;
+        return room;
+    }
+
+    synchronized void endLoan() {
+        if (isLent && (expectsMessages || hasEnded)) changed.run();
+        isLent = false;
+    }
+
+    /** Call it during a loan. */
+    void hand(Delivery delivery) {
+        synchronized (this) {
+            unsettled++;
+        }
+        deliver(delivery);
+    }
+
+    /** Delivers rows that were taken during a loan. */
+    void deliver(long firstId, List<Publish> taken) {
+        long id = firstId;
+        for (var each : taken)
+            hand(new RowDelivery(new Claim(this, id++, false), each.arrivingAt(this), new AtomicBoolean()));
+    }
+
+    void deliver(Claim claim, @Nullable IncomingMessage message) {
+        if (message == null) settle(claim.id(), true);
+        else deliver(new RowDelivery(claim, message, new AtomicBoolean()));
+    }
+
     /** If the receiver fails, all deliveries return together, which keeps their order. */
     @SuppressWarnings("CatchingUnchecked") // the other consumers must go on
-    void deliver(Claim claim, @Nullable IncomingMessage message) {
+    private void deliver(Delivery delivery) {
         try {
-            if (message == null) settle(claim.id(), true);
-            else if (consumption.isClosed()) settle(claim.id(), false);
-            else if (isOpen()) consumption.receiver().accept(new RowDelivery(claim, message, new AtomicBoolean()));
+            if (consumption.isClosed()) delivery.requeue();
+            else if (isOpen()) consumption.receiver().accept(delivery);
         } catch (RuntimeException | Error e) {
             end();
             log.error("receiver failed; its messages come again, queue={}", name(), e);
         }
     }
 
-    private synchronized void settle(long id, boolean isDone) {
+    synchronized void settleWithoutRow() {
+        unsettled--;
+        if (expectsMessages || isFinished()) changed.run();
+    }
+
+    synchronized void settle(long id, boolean isDone) {
         if (!isOpen()) return;
         boolean hadWork = hasWork();
         boolean wasUrgent = hasUrgentWork();
@@ -155,7 +242,7 @@ final class BrokerConsumer {
 
         @Override
         public boolean redelivered() {
-            return claim.isRedelivered();
+            return claim.isRedelivered() || Copy.REPEATED.marks(message.properties());
         }
 
         @Override

@@ -209,6 +209,7 @@ final class BrokerReader implements BackgroundTask.Pass {
                 claims.addAll(turn.consumer().took(turn, ids, taken.redelivered()));
             }
             deliver(connection, session, claims);
+            for (var turn : turns) turn.consumer().turnEnded();
         }
     }
 

@@ -12,8 +12,18 @@ final class BrokerSession {
             Duration.ofMillis(LEASE_MILLIS - 500).toNanos();
 
     private final UUID id = UUID.randomUUID();
+    private final boolean hasShortWays;
     private long renewedAt = System.nanoTime(); // guarded by this
     private boolean hasEnded; // guarded by this
+
+    BrokerSession(boolean hasShortWays) {
+        this.hasShortWays = hasShortWays;
+    }
+
+    /** Returns whether the database has the functions for {@link OwnConsumers}. */
+    boolean hasShortWays() {
+        return hasShortWays;
+    }
 
     UUID id() {
         return id;

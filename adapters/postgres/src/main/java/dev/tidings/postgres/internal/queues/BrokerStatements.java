@@ -8,6 +8,7 @@ import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.StoredProperties;
+import dev.tidings.postgres.internal.queues.OwnConsumers.Part;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The calls of the functions in {@code V1__queues.sql}, which states their rules. Each method is one statement. */
+/** The calls of the functions in the queues' migrations, which state their rules. Each method is one statement. */
 record BrokerStatements(Schema schema) {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresBroker.class);
@@ -34,8 +35,17 @@ record BrokerStatements(Schema schema) {
     /** A notification has at most 8,000 bytes. The heartbeat finds further queues. */
     private static final int MOST_NOTIFIED = 300;
 
-    /** @param queue null if the exchange of these messages is missing */
-    record Routed(@Nullable Long queue, List<Integer> numbers, boolean isRemote) {}
+    /**
+     * @param queue null if the exchange of these messages is missing
+     * @param written those that have got a row
+     * @param firstTaken the id of the first row, if the client's own consumer has taken them all
+     */
+    record Routed(
+            @Nullable Long queue,
+            List<Integer> numbers,
+            boolean isRemote,
+            List<Integer> written,
+            @Nullable Long firstTaken) {}
 
     /** @param ids null if the consumer is gone */
     record Taken(@Nullable List<Long> ids, int redelivered) {}
@@ -74,20 +84,50 @@ record BrokerStatements(Schema schema) {
                 .collect(Collectors.joining("", "^", "$"));
     }
 
-    List<Routed> publish(Connection connection, BrokerSession session, List<BrokerWriter.Publish> batch)
+    List<Routed> publish(Connection connection, BrokerSession session, List<Publish> batch, Collection<Part> own)
             throws SQLException {
+        var arguments = withMessages(batch, session.id());
+        if (!own.isEmpty()) {
+            arguments.add(
+                    own.stream().mapToLong(each -> each.consumer().queue()).toArray());
+            arguments.add(texts(own, each -> each.consumer().id().toString()));
+            arguments.add(texts(own, each -> arrayOf(each.handed())));
+            arguments.add(own.stream().mapToInt(Part::room).toArray());
+        }
         return query(
                 connection,
-                "select * from {schema}.publish(?, ?, ?, ?, ?)",
+                own.isEmpty()
+                        ? "select *, numbers, null::bigint from {schema}.publish(?, ?, ?, ?, ?)"
+                        : "select * from {schema}.publish_and_take(?, ?, ?, ?, ?, ?, ?::uuid[], ?, ?)",
                 row -> new Routed(
                         row.getObject(1, Long.class),
                         List.of((Integer[]) row.getArray(2).getArray()),
-                        row.getBoolean(3)),
-                session.id(),
-                texts(batch, each -> each.message().exchange()),
-                texts(batch, each -> each.message().routingKey()),
-                texts(batch, BrokerWriter.Publish::properties),
-                batch.stream().map(each -> each.message().body()).toArray(byte[][]::new));
+                        row.getBoolean(3),
+                        List.of((Integer[]) row.getArray(4).getArray()),
+                        row.getObject(5, Long.class)),
+                arguments.toArray());
+    }
+
+    /** Returns the id of the first row, or null if the queue is gone. */
+    @Nullable
+    Long keep(Connection connection, BrokerConsumer consumer, List<Publish> handed) throws SQLException {
+        return query(
+                        connection,
+                        "select {schema}.keep_handed(?, ?, ?, ?, ?, ?)",
+                        row -> Optional.ofNullable(row.getObject(1, Long.class)),
+                        withMessages(handed, consumer.queue(), consumer.id()).toArray())
+                .getFirst()
+                .orElse(null);
+    }
+
+    private static List<@Nullable Object> withMessages(List<Publish> batch, Object... first) {
+        var arguments = new ArrayList<@Nullable Object>();
+        for (var each : first) arguments.add(each);
+        arguments.add(texts(batch, each -> each.message().exchange()));
+        arguments.add(texts(batch, each -> each.message().routingKey()));
+        arguments.add(texts(batch, Publish::properties));
+        arguments.add(batch.stream().map(each -> each.message().body()).toArray(byte[][]::new));
+        return arguments;
     }
 
     /** Has a transaction of its own, because PostgreSQL commits notifying transactions one after another. */
@@ -262,7 +302,7 @@ record BrokerStatements(Schema schema) {
         return texts;
     }
 
-    private static String arrayOf(List<Long> ids) {
+    private static String arrayOf(List<? extends Number> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
     }
 }

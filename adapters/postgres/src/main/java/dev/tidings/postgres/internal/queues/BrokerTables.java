@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,11 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
     private static final String EXISTS = """
         select 'yes' from pg_proc p join pg_namespace n on n.oid = p.pronamespace
          where n.nspname = ? and p.proname = 'broker_version'""";
+
+    /** Selects whether the user may call the functions of the second version, if they exist. */
+    private static final String IS_CURRENT = """
+        select bool_and(has_function_privilege(oid, 'execute'))::text from pg_proc
+         where pronamespace = '{schema}'::regnamespace and proname in ('publish_and_take', 'keep_handed') having count(*) > 0""";
 
     private static final String ROLE_WITHOUT_RIGHTS = """
         select quote_ident(current_user) from pg_class c join pg_namespace n on n.oid = c.relnamespace,
@@ -45,9 +51,18 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
             "select 'PostgreSQL ' || split_part(current_setting('server_version'), ' ', 1) || ', database ' || current_database()";
 
     public static String script(Schema schema) {
+        return schema.in(CREATE_SCHEMA + read("V1__queues.sql")) + "\n" + updateScript(schema);
+    }
+
+    /** Returns the SQL for a schema of the first version. */
+    public static String updateScript(Schema schema) {
+        return schema.in(read("V2__own_consumers.sql"));
+    }
+
+    private static String read(String name) {
         try (var file =
-                requireNonNull(BrokerTables.class.getResourceAsStream("/dev/tidings/postgres/broker/V1__queues.sql"))) {
-            return schema.in(CREATE_SCHEMA + new String(file.readAllBytes(), UTF_8));
+                requireNonNull(BrokerTables.class.getResourceAsStream("/dev/tidings/postgres/broker/" + name))) {
+            return new String(file.readAllBytes(), UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -69,6 +84,37 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
                             + role.getFirst()));
         return database.callOn(connection, open -> SqlTexts.strings(open, SERVER))
                         .getFirst() + ", schema " + schema.name();
+    }
+
+    /** Adds the functions of the second version if it may. Returns whether they can be used. They only save time. */
+    boolean update(Connection connection) throws SQLException {
+        var usable = database.callOn(connection, this::usableFunctions);
+        try {
+            if (usable.isEmpty() && migrates) usable = database.transact(this::updateOnce);
+        } catch (SQLException e) {
+            if (BrokerState.isOutage(e)) throw e;
+            log.info("cannot update the queues: {}", BrokerState.reasonOf(e));
+        }
+        if (usable.contains("true")) return true;
+        var remedy = usable.isEmpty()
+                ? "run the output of: ./tidings schema --broker --schema {schema} --after 1"
+                : "grant this user execute on all functions in schema {schema}";
+        log.warn(
+                "messages to this instance's own queues take a slower way. Let the queues' owner {}",
+                schema.in(remedy));
+        return false;
+    }
+
+    private List<String> usableFunctions(Connection connection) throws SQLException {
+        return SqlTexts.strings(connection, schema.in(IS_CURRENT));
+    }
+
+    private List<String> updateOnce(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute(schema.in(TAKE_TURN));
+            if (usableFunctions(connection).isEmpty()) statement.execute(updateScript(schema));
+            return usableFunctions(connection);
+        }
     }
 
     void refuseMoved(Connection connection) throws SQLException {

@@ -50,8 +50,12 @@ final class BrokerTopology {
         }
     }
 
+    Topology wanted() {
+        return requireNonNull(wanted.get());
+    }
+
     boolean isOrdered(String queue) {
-        return requireNonNull(wanted.get()).orderedQueues().contains(queue);
+        return wanted().orderedQueues().contains(queue);
     }
 
     boolean isDeclaredIn(BrokerSession session) {
@@ -64,7 +68,7 @@ final class BrokerTopology {
         var served = List.copyOf(requests);
         declaring.readLock().lock();
         try {
-            database.callOn(connection, open -> statements.declare(open, requireNonNull(wanted.get())));
+            database.callOn(connection, open -> statements.declare(open, wanted()));
         } finally {
             declaring.readLock().unlock();
         }

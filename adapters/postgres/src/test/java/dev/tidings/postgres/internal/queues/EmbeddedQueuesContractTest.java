@@ -62,9 +62,9 @@ class EmbeddedQueuesContractTest
             BrokerSteps.declared(broker, names.topology());
             var admin = QueueAdminContract.adminOf(broker);
             slow.setAutoCommit(false);
-            var publish = new BrokerWriter.Publish(names.message("late"), "{}", 0, new CompletableFuture<>());
+            var publish = Publish.of(names.message("late"));
             new BrokerStatements(new Schema(PostgresBroker.DEFAULT_SCHEMA))
-                    .publish(slow, new BrokerSession(), List.of(publish));
+                    .publish(slow, new BrokerSession(true), List.of(publish), List.of());
 
             var afterwards = CompletableFuture.supplyAsync(() -> {
                 admin.rebind(names.topology().bindings(), Set.of());

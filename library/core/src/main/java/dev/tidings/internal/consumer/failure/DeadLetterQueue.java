@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.failure;
 
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.DeadLetterHeaders;
+import dev.tidings.internal.publish.Copy;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
@@ -64,7 +65,7 @@ public final class DeadLetterQueue {
     }
 
     private Map<String, Object> headers(IncomingMessage original, Failure failure, Instant firstFailure) {
-        var headers = withoutLargest(original.properties().headers());
+        var headers = withoutLargest(Copy.unmarked(original.properties()).headers());
         // RabbitMQ would send the copy to the queues that CC names, too. It removes BCC before a delivery.
         var carbonCopies = headers.remove("CC");
         if (carbonCopies != null) headers.put("tidings-dead-letter-origin-cc", carbonCopies);

@@ -1,0 +1,186 @@
+package dev.tidings.postgres.internal.queues;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.queues.BrokerStatements.Routed;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.Topology;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shorter ways from the publishes of a client to its own consumers (ADR 43). An unordered consumer gets a first copy
+ * before anything is written. Otherwise the statement that writes a row also takes it. Neither way overtakes a message that
+ * this client has published or expects. Guarded by the writer's lock.
+ */
+final class OwnConsumers {
+
+    /** A handler that takes longer must not keep the publisher's row in the outbox. */
+    private static final long IN_MEMORY_NANOS = Duration.ofMillis(100).toNanos();
+
+    private static final int MOST_ROUTES = 1_024;
+    private static final int MOST_KEPT = 256;
+
+    private final Database database;
+    private final BrokerStatements statements;
+    private final BrokerReader reader;
+    private final Map<List<String>, Route> routes = new HashMap<>(); // by exchange and routing key
+    private final Set<String> gettingRows = new HashSet<>(); // the queues for which the next statement writes
+    private final Deque<HandedDelivery> inMemory = new ConcurrentLinkedDeque<>();
+    private Topology topology = Topology.empty();
+
+    /** A guess. The statement always matches the real bindings. */
+    private static final class Route {
+        private final Set<String> ownQueues = new HashSet<>();
+        private boolean needsRows = true;
+    }
+
+    /** A consumer's part of one statement. */
+    record Part(BrokerConsumer consumer, List<Integer> handed, int room) {}
+
+    OwnConsumers(Database database, BrokerStatements statements, BrokerReader reader) {
+        this.database = database;
+        this.statements = statements;
+        this.reader = reader;
+    }
+
+    /** Hands the next publish to those who can have it. Returns whether another queue may wait for its statement. */
+    boolean offer(Publish publish) {
+        var route = routeOf(publish.message());
+        for (var queue : route.ownQueues) {
+            var consumer = gettingRows.contains(queue) ? null : consumerOf(queue);
+            if (consumer != null) consumer.awaitReader();
+            if (consumer == null || !hand(publish, consumer)) gettingRows.add(queue);
+        }
+        return route.needsRows || !gettingRows.isEmpty();
+    }
+
+    private boolean hand(Publish publish, BrokerConsumer consumer) {
+        if (!publish.isFirstCopy() || consumer.isExclusive() || consumer.borrow() == 0) return false;
+        try {
+            var delivery = new HandedDelivery(consumer, publish);
+            publish.handed().add(delivery);
+            inMemory.add(delivery);
+            consumer.hand(delivery);
+            return true;
+        } finally {
+            consumer.endLoan();
+        }
+    }
+
+    private @Nullable BrokerConsumer consumerOf(String queue) {
+        for (var each : reader.consumers()) if (each.address().equals(queue) && each.isLendable()) return each;
+        return null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each change makes another object
+    private Route routeOf(OutgoingMessage message) {
+        var declared = reader.topology().wanted();
+        if (declared != topology || routes.size() > MOST_ROUTES) routes.clear();
+        topology = declared;
+        return routes.computeIfAbsent(List.of(message.exchange(), message.routingKey()), any -> {
+            var route = new Route();
+            if (message.exchange().isEmpty()) route.ownQueues.add(message.routingKey());
+            for (var each : declared.bindings())
+                if (each.exchange().equals(message.exchange())
+                        && new KeyPattern(each.pattern()).matches(message.routingKey()))
+                    route.ownQueues.add(each.queue());
+            return route;
+        });
+    }
+
+    /** Writes the rows that the offered publishes need, and delivers those that the statement has taken. */
+    List<Routed> write(Connection connection, BrokerSession session, List<Publish> batch) throws SQLException {
+        var parts = partsFor(batch);
+        try {
+            var all = database.callOn(connection, open -> statements.publish(open, session, batch, parts.values()));
+            for (var each : batch)
+                routeOf(each.message()).needsRows = each.handed().isEmpty();
+            for (var routed : all) {
+                var written = routed.written().stream()
+                        .map(number -> batch.get(number - 1))
+                        .toList();
+                for (var each : written) routeOf(each.message()).needsRows = true;
+                if (routed.firstTaken() != null)
+                    requireNonNull(parts.get(routed.queue())).consumer().deliver(routed.firstTaken(), written);
+            }
+            return all;
+        } catch (SQLException | RuntimeException | Error e) {
+            // Nobody knows which messages are taken. The end of the session returns them all.
+            boolean isRolledBack = e instanceof SQLException refusal && !BrokerState.isOutage(refusal);
+            if (!isRolledBack)
+                for (var part : parts.values())
+                    if (part.room() > 0) part.consumer().endSession();
+            throw e;
+        } finally {
+            for (var part : parts.values()) part.consumer().endLoan();
+        }
+    }
+
+    private Map<Long, Part> partsFor(List<Publish> batch) {
+        var parts = new LinkedHashMap<Long, Part>();
+        for (var queue : gettingRows)
+            if (consumerOf(queue) instanceof BrokerConsumer consumer)
+                parts.put(consumer.queue(), new Part(consumer, new ArrayList<>(), consumer.borrow()));
+        gettingRows.clear();
+        for (int i = 0; i < batch.size(); i++)
+            for (var each : batch.get(i).handed())
+                parts.computeIfAbsent(each.consumer().queue(), any -> new Part(each.consumer(), new ArrayList<>(), 0))
+                        .handed()
+                        .add(i + 1);
+        return parts;
+    }
+
+    /** Returns the nanoseconds until a delivery needs a row; the maximum if none is in memory. */
+    long untilKeeping() {
+        while (!inMemory.isEmpty() && inMemory.getFirst().isSafe().isDone()) inMemory.removeFirst();
+        return inMemory.isEmpty()
+                ? Long.MAX_VALUE
+                : inMemory.getFirst().publish().since() + IN_MEMORY_NANOS - System.nanoTime();
+    }
+
+    /** Gives rows to all deliveries that are still in memory. */
+    void keep(Connection connection) throws SQLException {
+        while (untilKeeping() != Long.MAX_VALUE) {
+            var consumer = inMemory.getFirst().consumer();
+            var some = new ArrayList<HandedDelivery>();
+            for (var each : inMemory)
+                if (some.size() < MOST_KEPT && each.consumer().equals(consumer)) some.add(each);
+            inMemory.removeAll(some);
+            some.removeIf(each -> !each.beginStoring());
+            if (!some.isEmpty()) keep(connection, consumer, some);
+        }
+    }
+
+    private void keep(Connection connection, BrokerConsumer consumer, List<HandedDelivery> some) throws SQLException {
+        Long first = null;
+        try {
+            var publishes = some.stream().map(HandedDelivery::publish).toList();
+            first = database.<@Nullable Long>callOn(connection, open -> statements.keep(open, consumer, publishes));
+            if (first != null) for (int i = 0; i < some.size(); i++) some.get(i).stored(first + i);
+        } finally {
+            if (first == null) {
+                consumer.endSession();
+                some.forEach(HandedDelivery::giveUp);
+            }
+        }
+    }
+
+    /** Lets the publishers send again what is still in memory. Any thread may call this. */
+    void giveUp() {
+        inMemory.forEach(HandedDelivery::giveUp);
+    }
+}
