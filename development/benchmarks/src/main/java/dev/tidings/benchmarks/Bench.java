@@ -141,11 +141,11 @@ public final class Bench implements Callable<Integer> {
     private boolean run(Scenario scenario, BenchPlan plan, List<ScenarioResult> outcomes) throws InterruptedException {
         err().println(scenario.name() + ": " + scenario.description());
         try {
-            for (var outcome : scenario.run(plan)) {
+            scenario.run(plan, outcome -> {
                 outcomes.add(outcome);
                 out().println(new ResultTable(outcome, Ansi.AUTO.enabled()).text());
                 out().println();
-            }
+            });
             return true;
         } catch (InterruptedException e) {
             throw e;

@@ -40,6 +40,13 @@ final class PlanOptions {
     private int rounds;
 
     @Option(
+            names = "--warm-up",
+            paramLabel = "N",
+            defaultValue = "" + BenchPlan.USUAL_MOST_WARM_UP,
+            description = "The most turns of one contender before the rounds; default ${DEFAULT-VALUE}.")
+    private int warmUp;
+
+    @Option(
             names = "--backlog",
             paramLabel = "N",
             defaultValue = "" + BenchPlan.USUAL_BACKLOG,
@@ -115,7 +122,7 @@ final class PlanOptions {
                     keys,
                     previous,
                     rows,
-                    BenchPlan.USUAL_MOST_WARM_UP,
+                    warmUp,
                     delay());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--" + e.getMessage(), e);

@@ -144,10 +144,14 @@ class ShortDatabaseRunTest {
         assertThat(outcomes)
                 .hasSize(2)
                 .allSatisfy(outcome -> assertThat(contenders(outcome))
-                        .containsExactly("Spring Modulith", "db-scheduler, woken", "db-scheduler, polling", "Tidings"));
-        assertThat(outcomes.getFirst().baseline()).isNotEqualTo("Tidings");
+                        .startsWith("Spring Modulith", "db-scheduler, woken", "db-scheduler, polling", "Tidings"));
+        assertThat(contenders(outcomes.getFirst())).endsWith("Tidings, batched(50)");
+        assertThat(contenders(outcomes.getLast())).endsWith("Tidings, ordered");
+        assertThat(outcomes.getFirst().baseline()).doesNotStartWith("Tidings");
         assertThat(rounds(outcomes.getLast())).allSatisfy(round -> {
             assertThat(round.p50Nanos()).isPositive();
+            assertThat(round.messages()).isEqualTo(440);
+            assertThat(round.busyPercent()).isBetween(0L, 100L);
             assertThat(round.databaseCpuNanos()).isNotEqualTo(Measurement.UNKNOWN);
         });
     }

@@ -52,6 +52,8 @@ public record Place(URI broker, String jdbcUrl, String user, String password) {
 
     /** Returns the properties that lead a Spring Boot application to the broker. */
     Map<String, String> brokerProperties() {
+        if (broker.getScheme().equals(QUEUES))
+            return Map.of("tidings.broker.postgres.schema", broker.getSchemeSpecificPart());
         return broker.getScheme().equals(KAFKA)
                 ? Map.of("spring.kafka.bootstrap-servers", bootstrapServers(), "tidings.broker.type", KAFKA)
                 : Map.of("spring.rabbitmq.addresses", broker.toString(), "tidings.broker.uri", broker.toString());

@@ -63,8 +63,7 @@ public final class ServiceContender implements Contender {
             for (long early = due - System.nanoTime(); early > 0; early = due - System.nanoTime())
                 LockSupport.parkNanos(early);
             awaitEffects(number + 1 - UNDER_WAY);
-            if (turn.hasLists()) deposits.makeForList(Books.account(number), due);
-            else deposits.make(Books.account(number), due, turn.isBatched());
+            deposits.make(Books.account(number), due, turn.variant());
             commits.allDone(1);
         }
     }

@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.contender;
 
+import dev.tidings.benchmarks.service.Variant;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -22,7 +23,7 @@ public final class SharedTurn implements AutoCloseable {
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private static final int EFFECTS = 0;
-    private static final int BATCHED = Long.BYTES;
+    private static final int VARIANT = Long.BYTES;
     private static final int UNTIMED = 2 * Long.BYTES;
     private static final int SIZE = 3 * Long.BYTES;
 
@@ -52,26 +53,16 @@ public final class SharedTurn implements AutoCloseable {
     /**
      * Begins a turn without effects.
      *
-     * @param batched whether its events are for a subscription with batches
      * @param untimed number of its first effects whose latencies do not count
      */
-    public void begin(boolean batched, long untimed) {
-        LONGS.setVolatile(memory, BATCHED, batched ? 1L : 0L);
+    public void begin(Variant variant, long untimed) {
+        LONGS.setVolatile(memory, VARIANT, (long) variant.ordinal());
         LONGS.setVolatile(memory, UNTIMED, untimed);
         LONGS.setVolatile(memory, EFFECTS, 0L);
     }
 
-    /** Sends the events of the turn that has just begun to a handler that takes a list. */
-    public void useLists() {
-        LONGS.setVolatile(memory, BATCHED, 2L);
-    }
-
-    boolean hasLists() {
-        return read(BATCHED) == 2;
-    }
-
-    boolean isBatched() {
-        return read(BATCHED) == 1;
+    Variant variant() {
+        return Variant.values()[(int) read(VARIANT)];
     }
 
     boolean isTimed() {

@@ -88,6 +88,7 @@ public final class Tally {
                 cost.contextSwitches(),
                 cost.roundTrips(),
                 cost.compilingNanos(),
+                Measurement.UNKNOWN,
                 Measurement.UNKNOWN);
     }
 }

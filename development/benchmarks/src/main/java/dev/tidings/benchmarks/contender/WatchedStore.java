@@ -1,15 +1,19 @@
 package dev.tidings.benchmarks.contender;
 
+import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import org.springframework.util.ClassUtils;
 
-/** A store that reports the relay's claims and removals. */
+/** A store that reports the relay's claims, and each removal from the outbox. */
 final class WatchedStore extends ForwardingStore {
 
     private final Store store;
@@ -27,7 +31,7 @@ final class WatchedStore extends ForwardingStore {
         /** The relay claimed rows. */
         default void claimed(long askedAt, long nanos) {}
 
-        /** The relay removed confirmed rows. */
+        /** The relay or the committing instance removed confirmed rows. */
         default void gone(int rows) {}
     }
 
@@ -35,7 +39,26 @@ final class WatchedStore extends ForwardingStore {
     public OutboxParts outbox() {
         var parts = store.outbox();
         return new OutboxParts(
-                parts.outbox(), parts.schedule(), parts.lanes(), new Records(parts.records(), watch), parts.signal());
+                watched(parts.outbox()),
+                parts.schedule(),
+                parts.lanes(),
+                new Records(parts.records(), watch),
+                parts.signal());
+    }
+
+    /** A proxy keeps {@code ReservingOutbox}, and also links against a release without that interface. */
+    private Outbox watched(Outbox outbox) {
+        return (Outbox) Proxy.newProxyInstance(
+                getClass().getClassLoader(), ClassUtils.getAllInterfaces(outbox), (self, method, arguments) -> {
+                    try {
+                        var result = method.invoke(outbox, arguments);
+                        if (method.getName().equals("settle") && arguments[0] instanceof List<?> confirmed)
+                            watch.gone(confirmed.size());
+                        return result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
     }
 
     private record Records(OutboxRecords records, Watch watch) implements OutboxRecords {

@@ -1,7 +1,6 @@
 package dev.tidings.benchmarks.report;
 
 import java.util.function.ToDoubleFunction;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,12 +34,16 @@ record Figures(
         @Nullable Spread roundTrips,
         @Nullable Spread databaseCpuNanos,
         @Nullable Spread compiling,
-        @Nullable Spread toRelease) {
+        @Nullable Spread toRelease,
+        @Nullable Spread busyPercent,
+        @Nullable Spread p50Ratio,
+        @Nullable Spread p99Ratio,
+        @Nullable Spread databaseCpuRatio) {
 
     static Figures of(Series series, ScenarioResult outcome) {
         return new Figures(
                 spread(series, Measurement::rate),
-                ratio(series, outcome),
+                ratio(series, outcome, round -> compared(round, outcome)),
                 spread(series, round -> round.nanos() / 1e9),
                 spread(series, round -> known(round.p50Nanos())),
                 spread(series, round -> known(round.p99Nanos())),
@@ -55,30 +58,29 @@ record Figures(
                 spread(series, Measurement::compiling),
                 outcome.named(Series.previous(series.contender()))
                         .map(previous -> rates(series, previous))
-                        .orElse(null));
+                        .orElse(null),
+                spread(series, round -> known(round.busyPercent())),
+                ratio(series, outcome, round -> known(round.p50Nanos())),
+                ratio(series, outcome, round -> known(round.p99Nanos())),
+                ratio(series, outcome, round -> known(round.databaseCpuNanos()) / round.messages()));
     }
 
     /** Returns the ratios of the rates, round by round. */
     static @Nullable Spread rates(Series series, Series other) {
-        int rounds = Math.min(series.rounds().size(), other.rounds().size());
-        return Spread.of(IntStream.range(0, rounds)
-                .mapToDouble(i ->
-                        series.rounds().get(i).rate() / other.rounds().get(i).rate()));
+        return pairs(series, other, Measurement::rate);
     }
 
-    private static @Nullable Spread ratio(Series series, ScenarioResult outcome) {
-        return outcome.series().stream()
-                .filter(other -> other.contender().equals(outcome.baseline()))
-                .findAny()
-                .map(baseline -> Spread.of(pairs(series, baseline, outcome)))
+    private static @Nullable Spread ratio(Series series, ScenarioResult outcome, ToDoubleFunction<Measurement> value) {
+        return outcome.named(outcome.baseline())
+                .map(baseline -> pairs(series, baseline, value))
                 .orElse(null);
     }
 
-    private static DoubleStream pairs(Series series, Series baseline, ScenarioResult outcome) {
-        int rounds = Math.min(series.rounds().size(), baseline.rounds().size());
-        return IntStream.range(0, rounds)
-                .mapToDouble(i -> compared(series.rounds().get(i), outcome)
-                        / compared(baseline.rounds().get(i), outcome));
+    private static @Nullable Spread pairs(Series series, Series other, ToDoubleFunction<Measurement> value) {
+        int rounds = Math.min(series.rounds().size(), other.rounds().size());
+        return Spread.of(IntStream.range(0, rounds)
+                .mapToDouble(i -> value.applyAsDouble(series.rounds().get(i))
+                        / value.applyAsDouble(other.rounds().get(i))));
     }
 
     private static double compared(Measurement round, ScenarioResult outcome) {

@@ -15,6 +15,7 @@ package dev.tidings.benchmarks.report;
  * @param roundTrips to the database, of all processes in this time; known only behind a proxy
  * @param compilingNanos time of the JIT compiler's threads, including their wait for a CPU
  * @param databaseCpuNanos CPU time of the database server
+ * @param busyPercent how busy all cores of the machine were
  */
 public record Measurement(
         long messages,
@@ -29,7 +30,8 @@ public record Measurement(
         long contextSwitches,
         long roundTrips,
         long compilingNanos,
-        long databaseCpuNanos) {
+        long databaseCpuNanos,
+        long busyPercent) {
 
     public static final long UNKNOWN = -1;
 
@@ -58,6 +60,7 @@ public record Measurement(
                 contextSwitches,
                 UNKNOWN,
                 UNKNOWN,
+                UNKNOWN,
                 UNKNOWN);
     }
 
@@ -75,6 +78,7 @@ public record Measurement(
                 UNKNOWN,
                 UNKNOWN,
                 roundTrips,
+                UNKNOWN,
                 UNKNOWN,
                 UNKNOWN);
     }
@@ -94,10 +98,11 @@ public record Measurement(
                 sum(contextSwitches, other.contextSwitches, other),
                 roundTrips,
                 Math.max(compilingNanos, other.compilingNanos),
-                databaseCpuNanos);
+                databaseCpuNanos,
+                busyPercent);
     }
 
-    public Measurement withDatabaseCpu(long used) {
+    public Measurement withCpu(long ofDatabase, long busy) {
         return new Measurement(
                 messages,
                 nanos,
@@ -111,7 +116,8 @@ public record Measurement(
                 contextSwitches,
                 roundTrips,
                 compilingNanos,
-                used);
+                ofDatabase,
+                busy);
     }
 
     private long sum(long mine, long others, Measurement other) {

@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.report;
 
+import dev.tidings.benchmarks.report.ScenarioResult.Compared;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +51,10 @@ public final class ResultTable {
                 "in kernel",
                 "switches"));
         if (isKnown(Figures::databaseCpuNanos)) titles.add("database CPU µs/message");
+        if (isKnown(Figures::busyPercent)) titles.add("cores busy %");
+        if (outcome.compared() == Compared.P50) titles.add("p99 ratio");
+        if (outcome.compared() == Compared.P99) titles.add("p50 ratio");
+        if (isKnown(Figures::databaseCpuRatio)) titles.add("database CPU ratio");
         if (isKnown(Figures::roundTrips)) titles.add("round trips");
         if (isKnown(Figures::compiling)) titles.add("compiling");
         if (isKnown(Figures::toRelease)) titles.add("rate to the release");
@@ -87,6 +92,10 @@ public final class ResultTable {
                 median(figures.systemNanos(), NANOS_PER_MICRO),
                 median(figures.contextSwitches(), 1)));
         if (isKnown(Figures::databaseCpuNanos)) row.add(median(figures.databaseCpuNanos(), NANOS_PER_MICRO));
+        if (isKnown(Figures::busyPercent)) row.add(median(figures.busyPercent(), 1));
+        if (outcome.compared() == Compared.P50) row.add(ranged(figures.p99Ratio()));
+        if (outcome.compared() == Compared.P99) row.add(ranged(figures.p50Ratio()));
+        if (isKnown(Figures::databaseCpuRatio)) row.add(ranged(figures.databaseCpuRatio()));
         if (isKnown(Figures::roundTrips)) row.add(median(figures.roundTrips(), 1));
         if (isKnown(Figures::compiling)) row.add(median(figures.compiling(), 1));
         if (isKnown(Figures::toRelease)) row.add(ranged(figures.toRelease()));

@@ -43,6 +43,7 @@ public record BenchPlan(
         if (!(seconds > 0) || Double.isInfinite(seconds))
             throw new IllegalArgumentException("seconds must be more than 0: " + seconds);
         if (rounds < 1) throw new IllegalArgumentException("rounds must be at least 1: " + rounds);
+        if (mostWarmUp < 0) throw new IllegalArgumentException("warm-up must not be negative: " + mostWarmUp);
         if (keys < 0) throw new IllegalArgumentException("keys must not be negative: " + keys);
         if (rows < FEWEST_ROWS)
             throw new IllegalArgumentException("rows must be at least " + FEWEST_ROWS + ": " + rows);
@@ -70,6 +71,11 @@ public record BenchPlan(
 
     public BenchPlan withDelay(Duration added) {
         return new BenchPlan(seconds, rounds, backlog, heldSeconds, database, keys, release, rows, mostWarmUp, added);
+    }
+
+    /** Returns the earlier release if it has all transports, as preview 4 does. */
+    public @Nullable Path releaseWithAllTransports() {
+        return release != null && PreviousRelease.hasKafka(release) ? release : null;
     }
 
     /** Returns the class path for the workers of the earlier release; empty if there is none. */

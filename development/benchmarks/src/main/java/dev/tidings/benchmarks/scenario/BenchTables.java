@@ -96,15 +96,21 @@ final class BenchTables {
 
     /** Runs the release's own migrations, so that it neither pays for newer tables nor gains from newer functions. */
     static void createForRelease(DatabaseStage database, String classPath) throws SQLException, IOException {
+        for (var schema : List.of(Schemas.SCHEMA, Schemas.READER)) {
+            database.execute(scriptOfRelease(classPath, Migrations.class, Schemas.PREVIOUS + schema));
+            database.addToday(Schemas.PREVIOUS + schema);
+        }
+    }
+
+    /** Calls the method {@code script} of the release's own version of a class. */
+    static String scriptOfRelease(String classPath, Class<?> owner, String schema) throws IOException {
         var jars = new ArrayList<URL>();
         for (var entry : classPath.split(File.pathSeparator, -1))
             jars.add(Path.of(entry).toUri().toURL());
         try (var release = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            var script = release.loadClass(Migrations.class.getName()).getMethod("script", String.class);
-            for (var schema : List.of(Schemas.SCHEMA, Schemas.READER)) {
-                database.execute((String) script.invoke(null, Schemas.PREVIOUS + schema));
-                database.addToday(Schemas.PREVIOUS + schema);
-            }
+            return (String) release.loadClass(owner.getName())
+                    .getMethod("script", String.class)
+                    .invoke(null, schema);
         } catch (ReflectiveOperationException e) {
             throw new BenchException("The release of --previous cannot create its tables: " + e);
         }

@@ -17,6 +17,7 @@ import dev.tidings.benchmarks.worker.Library;
 import dev.tidings.fixtures.PreviousRelease;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -108,6 +109,19 @@ public final class CommitToEffect implements Scenario {
                 "%,d events a second, half of the rate of the Spring stack: from when the publisher's transaction was"
                         + " due until the subscriber's has committed.",
                 perSecond);
+    }
+
+    public static String ofLatencies(int perSecond) {
+        return perSecond + " events a second: from when a transaction was due until its effect has committed.";
+    }
+
+    /** Returns an empty name if only Tidings ran. */
+    public static String fastestOther(List<Series> rates) {
+        return rates.stream()
+                .filter(series -> !series.contender().startsWith(TIDINGS))
+                .max(Comparator.comparingDouble(CommitToEffect::medianRate))
+                .map(Series::contender)
+                .orElse("");
     }
 
     /** At the highest rate, a latency only shows how many events may be under way. */

@@ -13,13 +13,15 @@ import java.util.List;
 public final class Crew implements AutoCloseable {
     private final List<Member> members = new ArrayList<>();
 
-    private Crew() {}
-
     /** @param isPrevious whether the worker runs the earlier release */
     public record Member(Library library, WorkerProcess worker, boolean isPrevious) {
 
         public String name() {
-            return isPrevious ? Series.previous(library.label()) : library.label();
+            return name("");
+        }
+
+        String name(String suffix) {
+            return isPrevious ? Series.previous(library.label() + suffix) : library.label() + suffix;
         }
 
         /** Returns the name that one of Tidings' schemas or tables has for this worker. */
@@ -40,6 +42,18 @@ public final class Crew implements AutoCloseable {
             for (var library : libraries)
                 members.add(new Member(library, WorkerProcess.startPrevious(library, place, plan.previous()), true));
         return this;
+    }
+
+    /** Starts one more worker. */
+    public Member add(Library library, Place place) {
+        members.add(new Member(library, WorkerProcess.start(library, place), false));
+        return members.getLast();
+    }
+
+    /** Starts one more worker, with the class path of an earlier release. */
+    public Member addPrevious(Library library, Place place, String classPath) {
+        members.add(new Member(library, WorkerProcess.startPrevious(library, place, classPath), true));
+        return members.getLast();
     }
 
     /** Returns workers that all run an earlier release, with this class path. */

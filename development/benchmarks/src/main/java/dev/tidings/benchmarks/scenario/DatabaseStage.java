@@ -105,6 +105,13 @@ public final class DatabaseStage implements AutoCloseable {
         return place(Place.queuesIn(schema));
     }
 
+    /** Like {@link #queues}, with the tables of the plan's earlier release. */
+    Place queuesOfRelease(BenchPlan plan) throws SQLException, IOException {
+        var schema = Schemas.PREVIOUS + PostgresBroker.DEFAULT_SCHEMA;
+        create(schema, BenchTables.scriptOfRelease(plan.previous(), PostgresBroker.class, schema));
+        return place(Place.queuesIn(schema));
+    }
+
     private void create(String schema, String script) throws SQLException {
         if (text("select to_regnamespace('" + schema + "') is not null").equals("t"))
             throw new BenchException("The given database already has a schema " + schema + ". Use one without it.");
@@ -135,6 +142,20 @@ public final class DatabaseStage implements AutoCloseable {
             row.next();
             return row.getString(1);
         }
+    }
+
+    /** Waits until an SQL condition holds. */
+    void await(String condition) throws SQLException, InterruptedException {
+        long deadline = System.nanoTime() + Load.PATIENCE.toNanos();
+        while (!"t".equals(text("select " + condition))) {
+            if (System.nanoTime() - deadline > 0)
+                throw new BenchException("still false after " + Load.PATIENCE.toSeconds() + " s: " + condition);
+            Thread.sleep(10);
+        }
+    }
+
+    void awaitEmpty(String... tables) throws SQLException, InterruptedException {
+        for (var table : tables) await("not exists (select from " + table + ")");
     }
 
     /** Returns the server's count. A busy session reports to it each second, and an idle one after ten. */

@@ -5,6 +5,7 @@ import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.service.Books;
+import dev.tidings.benchmarks.service.Variant;
 import dev.tidings.benchmarks.worker.WorkerProcess;
 import java.util.List;
 
@@ -12,13 +13,13 @@ import java.util.List;
 record DepositTurns(DatabaseStage database, SharedTurn shared) {
 
     /** Begins with new business rows, because a held transaction would keep their old versions and slow each update. */
-    Measurement take(WorkerProcess application, Pace pace, boolean batched) throws Exception {
+    Measurement take(WorkerProcess application, Pace pace, Variant variant) throws Exception {
         for (var table : List.of(Books.SENT, Books.RECEIVED)) {
             database.execute("drop table if exists " + table + "; " + Books.script(table));
             database.tidy(table);
         }
         database.forgetInbox(Schemas.SCHEMA);
-        shared.begin(batched, CommitToEffect.untimed(pace));
+        shared.begin(variant, CommitToEffect.untimed(pace));
         var effects = DatabaseCpu.during(database, () -> {
             application.consume();
             return application.until(application.publish(pace).messages());

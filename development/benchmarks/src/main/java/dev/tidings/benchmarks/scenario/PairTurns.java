@@ -6,6 +6,7 @@ import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.SpringStack;
+import dev.tidings.benchmarks.service.Variant;
 import java.sql.SQLException;
 
 /** Turns of pairs of services. Each pair is a crew of a subscriber and its publisher. */
@@ -31,13 +32,16 @@ public final class PairTurns {
 
     /** A turn lasts from its first transaction to its last effect, so that no work is left out. */
     public Measurement take(Crew pair, Pace pace, boolean batched) throws SQLException {
-        shared.begin(batched, CommitToEffect.untimed(pace));
+        shared.begin(
+                batched
+                        ? (pair.members().getLast().name().startsWith("Tidings") ? Variant.BATCHED : Variant.WAITING)
+                        : Variant.USUAL,
+                CommitToEffect.untimed(pace));
         return take(pair, pace);
     }
 
     Measurement takeWithLists(Crew pair, Pace pace) throws SQLException {
-        shared.begin(true, CommitToEffect.untimed(pace));
-        shared.useLists();
+        shared.begin(Variant.LISTS, CommitToEffect.untimed(pace));
         return take(pair, pace);
     }
 

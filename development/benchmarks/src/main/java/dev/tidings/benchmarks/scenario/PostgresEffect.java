@@ -1,33 +1,27 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.contender.BenchException;
-import dev.tidings.benchmarks.contender.Load;
-import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.report.Goal;
 import dev.tidings.benchmarks.report.ScenarioResult;
-import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.benchmarks.service.Service;
 import dev.tidings.benchmarks.service.SpringStack;
+import dev.tidings.benchmarks.service.Variant;
 import dev.tidings.benchmarks.service.WithScheduler;
 import dev.tidings.benchmarks.worker.Library;
-import dev.tidings.benchmarks.worker.WorkerProcess;
+import dev.tidings.fixtures.PreviousRelease;
 import dev.tidings.postgres.PostgresBroker;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Measures the way from a commit to its effect within one Spring Boot application that has only a database. */
-public final class PostgresEffect implements Scenario {
+public final class PostgresEffect implements Scenario.InSteps {
 
-    private static final List<Library> LIBRARIES =
-            List.of(Library.MODULITH_ALONE, Library.DB_SCHEDULER, Library.STARTER_ALONE);
-
+    private static final int PER_SECOND = 440;
+    private static final String BATCHED = ", batched(" + Service.BATCH + ")";
     private static final String TIDINGS = Library.STARTER_ALONE.label();
     private static final String QUEUES = PostgresBroker.DEFAULT_SCHEMA;
-
-    private static final String UNSETTLED =
-            "select exists (select from %s) or exists (select from %s) or exists (select from %s.message)"
-                    .formatted(SpringStack.PUBLICATIONS, WithScheduler.TASKS, QUEUES);
 
     @Override
     public String name() {
@@ -41,75 +35,68 @@ public final class PostgresEffect implements Scenario {
 
     @Override
     public List<Goal> goals() {
-        return List.of(Goal.of(name(), name(), TIDINGS, 1.5));
+        return List.of(
+                Goal.of(name(), name(), TIDINGS, 0.8), Goal.of(name() + ", batched", name(), TIDINGS + BATCHED, 1.2));
     }
 
     @Override
-    public List<ScenarioResult> run(BenchPlan plan) throws Exception {
+    public void run(BenchPlan plan, Consumer<ScenarioResult> results) throws Exception {
         try (var database = DatabaseStage.open(plan);
-                var shared = SharedTurn.create()) {
+                var shared = SharedTurn.create();
+                var crew = new Crew()) {
             database.execute(SpringStack.TABLES);
             database.execute(WithScheduler.TABLE);
-            try (var crew = Crew.of(LIBRARIES, database.queues(QUEUES))) {
-                return measure(plan, crew, new DepositTurns(database, shared));
-            }
+            var place = database.queues(QUEUES);
+            var turns = new DepositTurns(database, shared);
+            var scheduler = crew.add(Library.DB_SCHEDULER, place);
+            var usual = new ArrayList<>(List.of(
+                    entrant(crew.add(Library.MODULITH_ALONE, place), "", Variant.USUAL, turns),
+                    entrant(scheduler, ", woken", Variant.USUAL, turns),
+                    entrant(scheduler, ", polling", Variant.POLLING, turns)));
+            var ours = new ArrayList<>(List.of(crew.add(Library.STARTER_ALONE, place)));
+            var release = plan.releaseWithAllTransports();
+            if (release != null)
+                ours.add(crew.addPrevious(
+                        Library.STARTER_ALONE,
+                        database.queuesOfRelease(plan),
+                        PreviousRelease.classPathWithStarter(release)));
+            for (var each : ours) usual.add(entrant(each, "", Variant.USUAL, turns));
+
+            var withBatches = new ArrayList<>(usual);
+            for (var each : ours) withBatches.add(entrant(each, BATCHED, Variant.BATCHED, turns));
+            var rates = Entrant.atTopRate(this, plan, withBatches);
+            results.accept(ScenarioResult.ofRates(
+                    name(),
+                    description() + ". The load of commit-to-effect in one JVM; the baseline is the fastest other"
+                            + " contender. " + database.settings() + ".",
+                    CommitToEffect.fastestOther(rates),
+                    rates));
+
+            var ordered = ours.stream()
+                    .map(each -> entrant(each, ", ordered", Variant.ORDERED, turns))
+                    .toList();
+            results.accept(ScenarioResult.ofMedians(
+                    name() + " latency",
+                    CommitToEffect.ofLatencies(PER_SECOND),
+                    Library.MODULITH_ALONE.label(),
+                    Entrant.atRate(PER_SECOND, this, plan, usual, ordered)));
         }
     }
 
-    private List<ScenarioResult> measure(BenchPlan plan, Crew crew, DepositTurns turns) throws Exception {
-        var rates = new Rounds(this, plan).of(at(new Pace(plan.seconds(), 0), crew, turns));
-        var best = rates.stream()
-                .filter(series -> !series.contender().equals(TIDINGS))
-                .max(Comparator.comparingDouble(CommitToEffect::medianRate))
-                .orElseThrow();
-        double lowest =
-                rates.stream().mapToDouble(CommitToEffect::medianRate).min().orElseThrow();
-        int half = Math.max(1, (int) (lowest / 2));
-        var latencies = Rounds.allCounted(this, plan).of(at(new Pace(plan.seconds(), half), crew, turns));
-        return List.of(
-                ScenarioResult.ofRates(
-                        name(),
-                        description() + ". The load of commit-to-effect in one JVM; the baseline is the fastest other"
-                                + " contender. "
-                                + turns.database().settings() + ".",
-                        best.contender(),
-                        rates),
-                ScenarioResult.ofMedians(
-                        name() + " latency",
-                        half + " events a second, half of the lowest rate: from when a transaction was due until its"
-                                + " effect has committed.",
-                        Library.MODULITH_ALONE.label(),
-                        latencies));
-    }
-
-    private static List<Competitor> at(Pace pace, Crew crew, DepositTurns turns) {
-        var scheduler = crew.worker(Library.DB_SCHEDULER);
-        return List.of(
-                competitor(Library.MODULITH_ALONE.label(), crew.worker(Library.MODULITH_ALONE), pace, false, turns),
-                competitor(Library.DB_SCHEDULER.label() + ", woken", scheduler, pace, false, turns),
-                competitor(Library.DB_SCHEDULER.label() + ", polling", scheduler, pace, true, turns),
-                competitor(TIDINGS, crew.worker(Library.STARTER_ALONE), pace, false, turns));
-    }
-
-    private static Competitor competitor(
-            String name, WorkerProcess worker, Pace pace, boolean batched, DepositTurns turns) {
-        return new Competitor(name, worker.publishing(), () -> {
-            var measured = turns.take(worker, pace, batched);
-            tidy(turns.database());
+    private static Entrant entrant(Crew.Member member, String suffix, Variant variant, DepositTurns turns) {
+        return new Entrant(member.name(suffix), member.worker().publishing(), pace -> {
+            var measured = turns.take(member.worker(), pace, variant);
+            tidy(turns.database(), member.own(Schemas.SCHEMA), member.own(QUEUES));
             return measured;
         });
     }
 
     /** Waits first, because each library deletes its row after the effect. */
-    private static void tidy(DatabaseStage database) throws Exception {
-        long deadline = System.nanoTime() + Load.PATIENCE.toNanos();
-        while (database.text(UNSETTLED).equals("t")) {
-            if (System.nanoTime() - deadline > 0)
-                throw new BenchException("a contender has kept rows of events that have taken effect.");
-            Thread.sleep(10);
-        }
+    private static void tidy(DatabaseStage database, String store, String queues) throws Exception {
+        database.awaitEmpty(SpringStack.PUBLICATIONS, WithScheduler.TASKS, store + ".outbox", queues + ".message");
         database.execute("truncate " + SpringStack.PUBLICATIONS);
         database.execute("truncate " + WithScheduler.TASKS);
-        database.tidy(Schemas.SCHEMA + ".outbox", QUEUES + ".message", QUEUES + ".taken", QUEUES + ".mark");
+        database.forgetInbox(store);
+        database.tidy(store + ".outbox", queues + ".message", queues + ".taken", queues + ".mark");
     }
 }

@@ -4,6 +4,7 @@ import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.benchmarks.service.Variant;
 import dev.tidings.benchmarks.worker.Library;
 import dev.tidings.benchmarks.worker.WorkerProcess;
 import dev.tidings.postgres.PostgresBroker;
@@ -35,7 +36,7 @@ public final class PostgresHeld implements Scenario {
                 var held = database.connection();
                 var statement = held.createStatement()) {
             var turns = new DepositTurns(database, shared);
-            Rounds.Turn fastest = () -> turns.take(worker, new Pace(plan.seconds(), 0), false);
+            Rounds.Turn fastest = () -> turns.take(worker, new Pace(plan.seconds(), 0), Variant.USUAL);
             var before = new Rounds(this, plan)
                     .of(List.of(new Competitor("before", worker.publishing(), fastest)))
                     .getFirst();
@@ -45,7 +46,7 @@ public final class PostgresHeld implements Scenario {
             statement.execute("select pg_current_xact_id()");
             int perSecond = Math.clamp((long) (CommitToEffect.medianRate(before) / 2), 1, MOST_PER_SECOND);
             ProgressLine.tell(this, "holding a transaction for " + plan.heldSeconds() + " s");
-            var steady = turns.take(worker, new Pace(plan.heldSeconds(), perSecond), false);
+            var steady = turns.take(worker, new Pace(plan.heldSeconds(), perSecond), Variant.USUAL);
             var aged = String.format(
                     Locale.ROOT,
                     "after %,d messages in %.0f s, which left %,d MB in the table of messages",

@@ -87,7 +87,7 @@ public final class Rounds {
     }
 
     /** The competitors take turns, so that each compiler also works during the turns of the others. */
-    private void warmUp(List<Competitor> competitors) throws Exception {
+    void warmUp(List<Competitor> competitors) throws Exception {
         var settled = new int[competitors.size()];
         for (int turn = 1; turn <= plan.mostWarmUp(); turn++) {
             for (int i = 0; i < competitors.size(); i++) {

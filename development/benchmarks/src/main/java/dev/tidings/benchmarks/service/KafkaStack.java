@@ -89,8 +89,8 @@ public final class KafkaStack {
 
         @Override
         @Transactional
-        public void make(UUID account, long dueAt, boolean sendersWait) {
-            template.waits = sendersWait;
+        public void make(UUID account, long dueAt, Variant variant) {
+            template.variant = variant;
             books.send(account);
             events.publishEvent(new Made(UUID.randomUUID(), account, dueAt, SpringStack.FILLER));
         }
@@ -115,17 +115,21 @@ public final class KafkaStack {
     /** Can wait for the confirm on the sender's thread. Otherwise the producer's only thread deletes every row. */
     static final class Template extends KafkaTemplate<Object, Object> {
 
-        private volatile boolean waits;
+        private final KafkaTemplate<Object, Object> withoutLinger;
+        private volatile Variant variant = Variant.USUAL;
 
         Template(ProducerFactory<Object, Object> producers, RecordMessageConverter converter) {
             super(producers);
             setMessageConverter(converter);
+            withoutLinger = new KafkaTemplate<>(producers, Map.of("linger.ms", "0"));
+            withoutLinger.setMessageConverter(converter);
         }
 
         @Override
         public CompletableFuture<SendResult<Object, Object>> send(Message<?> message) {
-            var sent = super.send(message);
-            if (waits) sent.join();
+            boolean lingers = variant == Variant.USUAL || variant == Variant.WAITING;
+            var sent = lingers ? super.send(message) : withoutLinger.send(message);
+            if (variant == Variant.WAITING || variant == Variant.WAITING_NO_LINGER) sent.join();
             return sent;
         }
     }

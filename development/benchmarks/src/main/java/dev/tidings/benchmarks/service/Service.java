@@ -64,13 +64,13 @@ public enum Service {
         properties.put("spring.modulith.events.jdbc.schema", "bench");
         properties.put("spring.modulith.events.jdbc.schema-initialization.enabled", false);
         properties.put("tidings.store.migrate", false);
-        if (isSubscriber())
+        if (isSubscriber() || this == QUEUES)
             properties.put("tidings.subscriptions[" + WithTidings.BATCHED_QUEUE + "].batched", String.valueOf(BATCH));
         // On a busy machine, the first turn may begin before the queues are declared.
         if (this == KAFKA_SUBSCRIBER) properties.put("spring.kafka.consumer.auto-offset-reset", "earliest");
         if (this == QUEUES) {
-            properties.remove("tidings.broker.uri");
             properties.put("tidings.broker.type", "postgres");
+            properties.put("tidings.subscriptions[" + WithTidings.ORDERED_QUEUE + "].ordered", "block");
         }
         properties.put(
                 HAS_LISTS, this == SUBSCRIBER && ClassUtils.hasAtLeastOneMethodWithName(Subscription.class, "onBatch"));

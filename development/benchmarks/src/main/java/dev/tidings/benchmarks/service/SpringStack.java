@@ -116,7 +116,7 @@ public final class SpringStack {
 
         @Override
         @Transactional
-        public void make(UUID account, long dueAt, boolean batched) {
+        public void make(UUID account, long dueAt, Variant variant) {
             books.send(account);
             events.publishEvent(new Made(UUID.randomUUID(), account, dueAt, FILLER));
         }

@@ -33,7 +33,7 @@ class WithModulith implements Deposits {
 
     @Override
     @Transactional
-    public void make(UUID account, long dueAt, boolean batched) {
+    public void make(UUID account, long dueAt, Variant variant) {
         books.send(account);
         events.publishEvent(new Made(UUID.randomUUID(), account, dueAt, SpringStack.FILLER));
     }

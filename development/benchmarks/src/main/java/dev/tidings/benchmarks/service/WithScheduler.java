@@ -63,14 +63,14 @@ public final class WithScheduler implements Deposits, AutoCloseable {
 
     /** Wakes the scheduler after the commit. Its own immediate execution would poll before the row is visible. */
     @Override
-    public void make(UUID account, long dueAt, boolean batched) {
+    public void make(UUID account, long dueAt, Variant variant) {
         var deposit = new Made(UUID.randomUUID(), account, dueAt, SpringStack.FILLER);
         transactions.executeWithoutResult(status -> {
             books.send(account);
             // A batch saves the query for an existing task.
             scheduler.scheduleBatch(List.of(task.instance(deposit.id().toString(), deposit)), Instant.now());
         });
-        if (!batched) scheduler.triggerCheckForDueExecutions();
+        if (variant != Variant.POLLING) scheduler.triggerCheckForDueExecutions();
     }
 
     private void receive(Made deposit) {

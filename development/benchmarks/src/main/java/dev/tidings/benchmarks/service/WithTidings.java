@@ -15,6 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 final class WithTidings {
 
     static final String BATCHED_QUEUE = "books.deposit.bulk.queue";
+    static final String ORDERED_QUEUE = "books.deposit.next.queue";
 
     /** Together with data and envelope, it gives a body of 1,024 bytes, sometimes a digit more or less. */
     static final String FILLER = "x".repeat(576);
@@ -31,9 +32,23 @@ final class WithTidings {
     @EventType("deposit.list")
     public record Listed(@Subject UUID account, long dueAt, String filler) {}
 
+    @EventType("deposit.next")
+    public record Ordered(@Subject UUID account, long dueAt, String filler) {}
+
     /** One application with both ends. */
     @Import({Publishing.class, Subscribing.class})
-    static class Alone {}
+    static class Alone {
+        private final Books books;
+
+        Alone(Books books) {
+            this.books = books;
+        }
+
+        @Subscribe(queue = ORDERED_QUEUE)
+        void on(Ordered deposit) {
+            books.receive(deposit.account(), deposit.dueAt());
+        }
+    }
 
     @EnableAutoConfiguration
     static class Publishing implements Deposits {
@@ -48,16 +63,15 @@ final class WithTidings {
 
         @Override
         @Transactional
-        public void make(UUID account, long dueAt, boolean batched) {
+        public void make(UUID account, long dueAt, Variant variant) {
             books.send(account);
-            publisher.publish(batched ? new Bulk(account, dueAt, FILLER) : new Made(account, dueAt, FILLER));
-        }
-
-        @Override
-        @Transactional
-        public void makeForList(UUID account, long dueAt) {
-            books.send(account);
-            publisher.publish(new Listed(account, dueAt, FILLER));
+            publisher.publish(
+                    switch (variant) {
+                        case BATCHED -> new Bulk(account, dueAt, FILLER);
+                        case LISTS -> new Listed(account, dueAt, FILLER);
+                        case ORDERED -> new Ordered(account, dueAt, FILLER);
+                        default -> new Made(account, dueAt, FILLER);
+                    });
         }
     }
 

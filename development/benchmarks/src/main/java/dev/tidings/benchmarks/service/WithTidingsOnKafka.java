@@ -32,10 +32,10 @@ public final class WithTidingsOnKafka {
 
         @Override
         @Transactional
-        public void make(UUID account, long dueAt, boolean batched) {
+        public void make(UUID account, long dueAt, Variant variant) {
             books.send(account);
             publisher.publish(
-                    batched
+                    variant == Variant.BATCHED
                             ? new Bulk(account, dueAt, WithTidings.FILLER)
                             : new WithTidings.Made(account, dueAt, WithTidings.FILLER));
         }

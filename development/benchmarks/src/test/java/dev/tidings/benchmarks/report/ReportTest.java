@@ -23,7 +23,7 @@ class ReportTest {
         assertThat(rounds.path(0)).isEqualTo(JsonMapper.shared().readTree("""
                 {"messages": 500, "nanos": 1000000000, "p50Nanos": 2000000, "p99Nanos": 9000000,
                  "p999Nanos": 20000000, "maxNanos": 30000000,
-                 "allocatedBytes": 768000, "cpuNanos": 6000000, "databaseCpuNanos": -1,
+                 "allocatedBytes": 768000, "cpuNanos": 6000000, "databaseCpuNanos": -1, "busyPercent": -1,
                  "systemNanos": 2000000, "contextSwitches": 50, "roundTrips": -1, "compilingNanos": -1}"""));
     }
 
