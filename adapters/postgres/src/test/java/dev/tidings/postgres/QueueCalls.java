@@ -20,6 +20,10 @@ record QueueCalls(DataSource pool) {
         assert (select count(body) from queues.read_messages(%1$s, array_fill((select id from queues.queue), '{5}'), ids)) = 5;
         perform queues.settle_and_take(%1$s, %2$s, array[ids::text], array['{}'], '{0}');""".formatted(ID, CONSUMER);
 
+    private static final String OWN_CONSUMER = """
+        perform queues.publish_and_take(%1$s, '{e,e}', '{k,k}', '{a,b}', '{a,b}', %2$s, array['{1}'], '{5}');
+        perform queues.keep_handed((select id from queues.queue), %1$s, '{e}', '{k}', '{a}', '{a}');""".formatted(ID, CONSUMER);
+
     private static final String BEAT = "perform queues.heartbeat(%s, 3600000, %s);".formatted(ID, CONSUMER);
     private static final String DEPTHS = "perform queues.depths('{q}');";
 
@@ -30,7 +34,7 @@ record QueueCalls(DataSource pool) {
                    queues.replace_session(null, %1$s, 3600000), queues.subscribe(%1$s, %1$s, 'q', false, null, null, null)""".formatted(ID));
         calls.repeat(12, PUBLISH + CONSUME);
         calls.execute("vacuum analyze queues.message, queues.taken, queues.mark, queues.returned");
-        calls.repeat(12, PUBLISH + CONSUME + BEAT + DEPTHS);
+        calls.repeat(12, PUBLISH + CONSUME + OWN_CONSUMER + BEAT + DEPTHS);
         return calls;
     }
 
@@ -42,6 +46,8 @@ record QueueCalls(DataSource pool) {
         return Map.of(
                 "publish",
                 () -> repeat(1, PUBLISH),
+                "publish to the own consumer",
+                () -> repeat(1, OWN_CONSUMER),
                 "consume",
                 () -> repeat(1, CONSUME),
                 "heartbeat",

@@ -74,4 +74,13 @@ class SchemaCommandTest {
                         .out())
                 .contains("create table shared.message");
     }
+
+    @Test
+    void the_update_of_the_queues_has_only_the_new_functions() {
+        assertThat(Operator.withoutEnvironment()
+                        .run("schema", "--broker", "--after", "1")
+                        .out())
+                .contains("create function tidings_broker.publish_and_take")
+                .doesNotContain("create table");
+    }
 }

@@ -18,6 +18,7 @@ import dev.tidings.spi.store.MessageHistory;
 import dev.tidings.spi.store.MessageHistory.Entry;
 import dev.tidings.spi.store.MessageHistory.Event;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -154,7 +155,10 @@ public final class HistoryRecorder implements TidingsListener {
         var place =
                 message.exchange().isEmpty() ? message.routingKey() : message.exchange() + ":" + message.routingKey();
         switch (outcome) {
-            case PublishOutcome.Confirmed confirmed -> add(Event.PUBLISHED, message.properties(), place, 0, null);
+            case PublishOutcome.Confirmed confirmed -> { // a handler may end before the confirm
+                var entry = entry(environment.now().minus(took), Event.PUBLISHED, message.properties(), place, 0, null);
+                if (entry != null) add(entry, null);
+            }
             case PublishOutcome.Unroutable unroutable -> unheard(message, place);
             case PublishOutcome.Refused(var reason) -> add(Event.NOT_PUBLISHED, message.properties(), place, 0, reason);
             case PublishOutcome.NotSent notSent -> {} // it would add an entry at each retry
@@ -202,23 +206,23 @@ public final class HistoryRecorder implements TidingsListener {
 
     /** Keeps the body for a second, unless it is large or many entries wait. */
     private void unheard(OutgoingMessage message, String place) {
-        var entry = entry(Event.UNROUTABLE, message.properties(), place, 0, null);
+        var entry = entry(environment.now(), Event.UNROUTABLE, message.properties(), place, 0, null);
         boolean isCheap = message.body().length <= LARGEST_KEPT && waiting.size() < BATCH;
         if (entry != null) add(entry, isCheap ? message : null);
     }
 
     private void add(Event event, MessageProperties properties, String place, int attempt, @Nullable String detail) {
-        var entry = entry(event, properties, place, attempt, detail);
+        var entry = entry(environment.now(), event, properties, place, attempt, detail);
         if (entry != null) add(entry, null);
     }
 
     /** @return null for a message without an id: it has no history */
-    private @Nullable Entry entry(
-            Event event, MessageProperties properties, String place, int attempt, @Nullable String detail) {
+    private static @Nullable Entry entry(
+            Instant at, Event event, MessageProperties properties, String place, int attempt, @Nullable String detail) {
         var id = properties.messageId();
         if (id == null) return null;
         return new Entry(
-                environment.now(),
+                at,
                 id,
                 businessTransactionOf(properties.correlationId()),
                 null,

@@ -7,6 +7,7 @@ import dev.tidings.internal.outbox.OpenSends.Send;
 import dev.tidings.internal.outbox.ReservingOutbox.Found;
 import dev.tidings.internal.outbox.ReservingOutbox.State;
 import dev.tidings.internal.publish.Copy;
+import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.LocalDelivery;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.spi.Broker;
@@ -97,7 +98,8 @@ final class Sender {
     /** Returns none if the messages take the relay's way. Otherwise the caller reserves their rows, and reports the end. */
     List<Send> open(List<PendingMessage> messages, Predicate<PendingMessage> hasNewId) {
         if (!isRunning || !broker.takesMessages()) return List.of();
-        for (var message : messages) if (ReplyAddress.isSentOnce(message)) return List.of();
+        for (var message : messages)
+            if (ReplyAddress.isSentOnce(message) || KeyedPublish.isSagaTimeout(message)) return List.of();
         return open.open(messages, hasNewId);
     }
 

@@ -34,6 +34,12 @@ public final class KeyedPublish {
         return message.exchange().isEmpty() && ReturnAddress.isQueue(message.routingKey());
     }
 
+    /** A timeout queues up behind the replies and events that came in time, so it must take no shorter way than they. */
+    public static boolean isSagaTimeout(PendingMessage pending) {
+        var type = pending.message().properties().type();
+        return "tidings.saga-timeout".equals(type) || "tidings.saga-wait-timeout".equals(type);
+    }
+
     /** Returns the message as it goes to the broker. */
     private static PendingMessage onWire(PendingMessage pending) {
         var key = OrderKey.in(pending.subject());
