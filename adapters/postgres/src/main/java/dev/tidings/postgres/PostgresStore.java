@@ -124,7 +124,7 @@ public final class PostgresStore implements Store {
         this.changesPartitions = changesPartitions;
         this.database = new Database(dataSource);
         this.sequences = new Sequences(schema);
-        var bounded = new BoundedCalls(database);
+        var bounded = new BoundedCalls(database, PostgresInbox::failureOfHeld);
         var forPeople = Database.patient(dataSource);
         var lanes = new PostgresLanes(database, schema);
         this.outbox = new OutboxParts(

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.MessageHandler;
+import dev.tidings.PublishOptions;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
@@ -28,7 +29,9 @@ import dev.tidings.testkit.ForwardingStore;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,19 +66,31 @@ class RoundTripsTest {
                 .isEqualTo(3);
     }
 
+    /** On a slow machine, some events take the relay's way. */
     @ParameterizedTest
     @ValueSource(ints = {1, MANY})
-    void the_relay_reads_the_events_of_a_commit_and_deletes_them(int events) throws Exception {
+    void the_committer_only_deletes_its_events(int events) throws Exception {
+        var commit = commitOf(events);
+
+        await().untilAsserted(() -> assertThat(RoundTrips.of(commit))
+                .containsOnlyOnce("tidings-settler")
+                .doesNotContain("tidings-sender", "tidings-relay"));
+    }
+
+    @Test
+    void the_relay_reads_the_events_of_a_large_commit_and_their_reservations_and_deletes_them() throws Exception {
+        assertThat(fewest("tidings-relay", commitOf(101))).isEqualTo(3);
+    }
+
+    private Step commitOf(int events) {
         var rarePolls = RelaySettings.DEFAULT.poll(Duration.ofMinutes(1), Duration.ofMinutes(1));
         var tidings = start(application -> application.types(Moved.class).relay(rarePolls));
-        Step commit = () -> {
+        return () -> {
             tidings.inTransaction(tx -> {
                 for (int i = 0; i < events; i++) tx.publish(next());
             });
             await().until(() -> world.outboxDepth() == 0);
         };
-
-        assertThat(fewest("tidings-relay", commit)).isEqualTo(2);
     }
 
     @Test
@@ -107,6 +122,16 @@ class RoundTripsTest {
         assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
     }
 
+    /** On a slow machine, some copies are too old. */
+    @Test
+    void a_first_copy_needs_no_lookup() {
+        var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> work(tx));
+
+        await().untilAsserted(() -> assertThat(RoundTrips.of(() -> handle(tidings, 1, PublishOptions::none)))
+                .filteredOn(thread -> thread.startsWith(QUEUE + "-"))
+                .hasSize(2));
+    }
+
     @Test
     void a_former_queue_adds_none_to_a_message() throws Exception {
         subscribed(UnaryOperator.identity(), (message, tx) -> {}).close();
@@ -115,7 +140,7 @@ class RoundTripsTest {
 
         assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
         assertThat(world.count("select count(*) from {schema}.inbox where consumer = 'former'"))
-                .isEqualTo(number);
+                .isEqualTo(2L * number); // an id without a time has two rows
     }
 
     @Test
@@ -171,12 +196,20 @@ class RoundTripsTest {
         assertThat(fewest("participant.queue", order)).isEqualTo(2 * 4);
     }
 
-    /** The first message holds the only thread until the others wait. */
+    /** With an id of its caller, no message is a first copy. */
     private void handle(Tidings tidings, int messages) {
-        tidings.inTransaction(tx -> tx.publish(next()));
+        handle(
+                tidings,
+                messages,
+                () -> PublishOptions.none().id(UUID.randomUUID().toString()));
+    }
+
+    /** The first message holds the only thread until the others wait. */
+    private void handle(Tidings tidings, int messages, Supplier<PublishOptions> options) {
+        tidings.inTransaction(tx -> tx.publish(next(), options.get()));
         await().until(mayHandle::hasQueuedThreads);
         tidings.inTransaction(tx -> {
-            for (int i = 1; i < messages; i++) tx.publish(next());
+            for (int i = 1; i < messages; i++) tx.publish(next(), options.get());
         });
         await().until(() -> world.outboxDepth() == 0);
         mayHandle.release(messages);

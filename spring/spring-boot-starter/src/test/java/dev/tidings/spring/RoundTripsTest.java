@@ -11,6 +11,8 @@ import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipSighted;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Transactional;
@@ -26,19 +28,30 @@ public class RoundTripsTest {
     @RegisterExtension
     final Harbour harbour = new Harbour();
 
-    @Test
-    void a_transaction_adds_one_insert_for_its_events_and_its_commit() {
-        application().run(context -> {
-            var berths = context.getBean(Berths.class);
+    @ParameterizedTest
+    @ValueSource(strings = {"lazy", "eager"})
+    void a_transaction_sends_its_events_with_its_commit(String fetch) {
+        application()
+                .withPropertyValues("spring.datasource.connection-fetch=" + fetch)
+                .run(context -> {
+                    var berths = context.getBean(Berths.class);
 
-            assertThat(fewestHere(() -> berths.assign("Argo"))).isEqualTo(3);
-        });
+                    // After a pause of the thread, the events leave first.
+                    await().untilAsserted(() ->
+                            assertThat(fewestHere(() -> berths.assign("Argo"))).isEqualTo(2));
+                    assertThat(RoundTrips.of(() -> {
+                                berths.assign("Argo");
+                                harbour.entriesAfterAll(database);
+                            }))
+                            .as("a witnessed commit needs no proof")
+                            .doesNotContain("tidings-sender");
+                });
     }
 
     @Test
-    void a_lone_message_adds_a_lookup_its_key_its_events_and_the_commit() {
+    void a_lone_message_adds_a_lookup_and_a_commit_with_its_key_and_its_events() {
         application()
-                .run(context -> assertThat(fewest(QUEUE + "-", this::handleOne)).isEqualTo(5));
+                .run(context -> assertThat(fewest(QUEUE + "-", this::handleOne)).isEqualTo(3));
     }
 
     private void handleOne() {

@@ -15,7 +15,28 @@ public interface LastWrites {
     /** Sets whether the store may hold writes back. */
     void setHolding(boolean isHolding);
 
-    /** Returns null unless the store has begun this transaction. */
+    /** The connection of a framework's transaction. The store may put a connection that holds writes below it. */
+    interface Host extends LastWrites {
+
+        boolean isHolding();
+
+        /** Returns the connection that gets all calls: the pool's, or the store's around it. */
+        Connection target();
+
+        /** Returns the target without the wrappers that are known to pass a commit on. */
+        Connection innerTarget();
+
+        /** Sends all calls through this connection, up to the next commit or rollback. */
+        void forwardTo(Connection holder);
+
+        /** Returns whether only a consumer of Tidings learns the result of the commit. */
+        boolean isUnobserved();
+
+        /** Returns whether writes may share the long timeout and the unknown result of a commit. */
+        boolean mayJoinSlowCommit();
+    }
+
+    /** Returns null unless the store or a {@link Host} commits this transaction. */
     static @Nullable LastWrites of(Connection transaction) {
         var inner = transaction instanceof WorkConnection work ? work.target() : transaction;
         return inner instanceof LastWrites last ? last : null;

@@ -113,6 +113,15 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         lease = ofHandler;
     }
 
+    public boolean isOfHandler() {
+        return lease != null;
+    }
+
+    /** Returns whether the application can reach the driver unseen. */
+    public boolean isExposed() {
+        return watch.isExposed();
+    }
+
     public Framework framework() {
         return framework;
     }

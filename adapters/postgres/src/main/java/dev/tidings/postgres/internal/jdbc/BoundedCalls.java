@@ -21,8 +21,10 @@ public final class BoundedCalls {
     static final Duration QUICK = Duration.ofSeconds(20);
 
     private final Database database;
+    private final HeldWrites.Failures failures;
 
-    public BoundedCalls(Database database) {
+    public BoundedCalls(Database database, HeldWrites.Failures failures) {
+        this.failures = failures;
         this.database = database;
     }
 
@@ -48,7 +50,9 @@ public final class BoundedCalls {
         return proxy(port, (method, arguments) -> {
             if (arguments == null || !(arguments[0] instanceof Connection connection))
                 return invoke(adapter, method, arguments);
-            if (isRepeatable && LastWrites.of(connection) instanceof HeldWrites held) held.markRepeatable();
+            if (LastWrites.of(connection) instanceof LastWrites.Host host)
+                HeldWrites.putBelow(host, database.timeouts(), failures);
+            if (isRepeatable && HeldWrites.behind(connection) instanceof HeldWrites held) held.markRepeatable();
             database.home().require(connection);
             try {
                 return database.timeouts()

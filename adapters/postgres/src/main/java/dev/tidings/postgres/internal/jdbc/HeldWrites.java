@@ -20,9 +20,9 @@ import org.postgresql.jdbc.AutoSave;
 import org.postgresql.jdbc.PreferQueryMode;
 
 /**
- * The connection of a transaction that the store begins. It holds Tidings' writes back, to send them together, and its
- * end has a timeout. After an error, the server skips the rest, and the commit too. So a write must raise an error
- * wherever it would otherwise report a failure. Not thread-safe.
+ * The connection of a transaction that the store begins, or that a framework lends. It holds Tidings' writes back, to
+ * send them together, and its end has a timeout. After an error, the server skips the rest, and the commit too. So a
+ * write must raise an error wherever it would otherwise report a failure. Not thread-safe.
  */
 public final class HeldWrites extends ForwardingConnection implements LastWrites {
 
@@ -36,6 +36,7 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
     private final Failures failures;
     private final List<Write> writes = new ArrayList<>();
     private @Nullable BaseConnection session;
+    private @Nullable Host host;
     private boolean isHolding;
     private boolean isRepeatable;
     private boolean hasFailed;
@@ -57,9 +58,29 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
         int bind(PreparedStatement statement, int before) throws SQLException;
     }
 
+    /** Leaves a connection alone if it has an unknown wrapper, or if a write must fail with its usual exception. */
+    static void putBelow(Host host, NetworkTimeouts timeouts, Failures failures) throws SQLException {
+        if (!host.isHolding() || host.target() instanceof HeldWrites) return;
+        if (!(Sessions.of(host.target()) instanceof BaseConnection session)
+                || !isPlain(host.innerTarget())
+                || !canJoin(session)
+                || session.isReadOnly()
+                || session.getAutoCommit()
+                || session.getTransactionState() == TransactionState.FAILED) return;
+        var held = new HeldWrites(host.target(), timeouts, failures);
+        held.host = host;
+        host.forwardTo(held);
+    }
+
+    static @Nullable HeldWrites behind(Connection transaction) {
+        var last = LastWrites.of(transaction);
+        return (last instanceof Host host ? host.target() : last) instanceof HeldWrites held ? held : null;
+    }
+
     /** Returns null if writes on this connection must run at once. */
     public static @Nullable HeldWrites of(Connection transaction) throws SQLException {
-        if (!(LastWrites.of(transaction) instanceof HeldWrites held) || !held.isHolding) return null;
+        var held = behind(transaction);
+        if (held == null || !(held.host == null ? held.isHolding : held.host.isHolding())) return null;
         if (held.session == null && Sessions.of(held.connection) instanceof BaseConnection session && canJoin(session))
             held.session = session;
         return held.session == null ? null : held;
@@ -138,10 +159,13 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
         // A write may fail before the server sees it, as with a value that cannot be bound.
         if (hasFailed) throw new IllegalStateException(FAILED + ", but the work continued. Nothing was committed.");
         var last = List.copyOf(writes);
-        boolean isPlain = !last.isEmpty() && isPlain();
+        boolean isPlain = !last.isEmpty() && (host != null || isPlain(connection));
+        boolean isQuick = isRepeatable && (host == null || host.isUnobserved());
         // With the long timeout of a commit that cannot be repeated, a silent write would keep its locks for minutes.
-        if (!(isRepeatable && isPlain)) sendHeld();
-        var timeout = isRepeatable ? BoundedCalls.QUICK : NetworkTimeouts.LONGEST;
+        // And only a separate write tells an earlier outage from an unknown commit.
+        boolean joins = isPlain && (isQuick || (host != null && host.mayJoinSlowCommit()));
+        if (!joins) sendHeld();
+        var timeout = isQuick ? BoundedCalls.QUICK : NetworkTimeouts.LONGEST;
         timeouts.within(timeout, timeout, connection, open -> {
             send(true);
             open.commit(); // sends nothing if the transaction has ended
@@ -154,7 +178,7 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
     }
 
     /** Another wrapper may do something of its own in {@code commit()}, or prevent the commit. */
-    private boolean isPlain() throws SQLException {
+    private static boolean isPlain(Connection connection) throws SQLException {
         return connection instanceof BaseConnection
                 || (connection.getClass().getName().equals("com.zaxxer.hikari.pool.HikariProxyConnection")
                         && connection.unwrap(Connection.class) instanceof BaseConnection);
@@ -187,12 +211,20 @@ public final class HeldWrites extends ForwardingConnection implements LastWrites
         } catch (SQLException e) {
             // Only then does the caller end the silent session, which keeps its locks.
             if (NetworkTimeouts.isTimeout(e)) throw e;
-            // A failed commit ends the transaction. Only a failed write leaves it open.
-            if (commits && requireNonNull(session).getTransactionState() != TransactionState.FAILED) throw e;
+            if (commits && !isUncommitted(requireNonNull(session))) throw e;
             throw failure(e);
         } finally {
             writes.clear();
         }
+    }
+
+    /**
+     * A failed commit ends the transaction. Only a failed write leaves it open, even healthy if the driver has refused a
+     * value. Spring may not roll back after an {@code SQLException}, and its return to auto-commit would then commit.
+     */
+    private static boolean isUncommitted(BaseConnection session) throws SQLException {
+        var state = session.getTransactionState();
+        return state == TransactionState.FAILED || (state == TransactionState.OPEN && !session.isClosed());
     }
 
     /** Sends writes with the same SQL in one round trip. Returns the index after them. */

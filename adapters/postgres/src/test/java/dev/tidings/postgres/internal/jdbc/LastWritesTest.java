@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.jdbc;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -167,6 +168,22 @@ class LastWritesTest {
                 }))
                 .hasMessageContaining("Nothing was committed");
         assertThat(world.effects("step")).isZero();
+    }
+
+    @Test
+    void a_write_that_the_driver_refuses_is_no_failure_of_the_commit() {
+        var store = world.store();
+        var key = new InboxKey(QUEUE, URI.create("urn:tidings:test"), "any", Instant.now());
+
+        assertThatThrownBy(() -> store.transactions().call(tx -> {
+                    store.inbox().add(tx.get(), List.of(key));
+                    return LastWrites.held(tx.get(), () -> {
+                        requireNonNull(HeldWrites.of(tx.get()))
+                                .add("select ?", (statement, before) -> before, () -> "unbound");
+                        return true;
+                    });
+                }))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.tidings.spring.internal.transaction;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.TrackedConnection;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,6 +41,15 @@ final class PoolOfHandlers extends DelegatingDataSource {
         } catch (SQLException | RuntimeException e) { // a routing data source has no target on this thread
             return null;
         }
+    }
+
+    /** Returns the pool's connection behind a lazy one that has connected, and any other as it is. */
+    static Connection behindLazy(Connection connection) {
+        if (!Proxy.isProxyClass(connection.getClass())
+                || Proxy.getInvocationHandler(connection).getClass().getNestHost()
+                        != LazyConnectionDataSourceProxy.class) return connection;
+        var inner = ((ConnectionProxy) connection).getTargetConnection();
+        return inner instanceof Leased leased ? leased.target : inner;
     }
 
     @Override

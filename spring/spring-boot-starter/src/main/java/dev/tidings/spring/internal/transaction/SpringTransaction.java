@@ -49,7 +49,7 @@ public final class SpringTransaction
     SpringTransaction(TransactionManager manager, TransactionStatus status) {
         this.status = status;
         this.needsFlush = needsFlush(manager);
-        this.connection = HAS_JDBC && !status.isReadOnly() ? TransactionConnection.track(status, owner) : null;
+        this.connection = HAS_JDBC && !status.isReadOnly() ? TransactionConnection.track(manager, status, owner) : null;
         this.entities = HAS_JPA ? PersistenceContext.of(manager) : null;
     }
 
@@ -180,6 +180,7 @@ public final class SpringTransaction
         if (checked != null && status.isRollbackOnly())
             owner.refuseCommit("A callback has marked the transaction rollback-only.");
         owner.expectEnd();
+        if (connection != null) connection.pastCallbacks();
         owner.store(this::writeChanges);
         Runnable last = () -> {
             owner.store(() -> {});

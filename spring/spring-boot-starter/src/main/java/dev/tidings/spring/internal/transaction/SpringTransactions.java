@@ -1,5 +1,6 @@
 package dev.tidings.spring.internal.transaction;
 
+import dev.tidings.UnconfirmedException;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.ConnectionLimiter;
@@ -117,6 +118,7 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
 
     private <R extends @Nullable Object> R runAndCommit(Work<R> work, TransactionStatus status) throws Exception {
         var begun = new BegunBySpring(status);
+        var connection = TransactionConnection.begunByTidings(status);
         R result;
         try {
             result = work.run(begun);
@@ -130,6 +132,10 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
             manager.commit(status);
             return result;
         } catch (RuntimeException e) {
+            var first = connection == null ? null : connection.failureOfHeld();
+            if (first instanceof RuntimeException ofWrite) throw ofWrite;
+            if (first != null && DatabaseOutage.asUnconfirmed(first) instanceof UnconfirmedException unknown)
+                throw unknown;
             throw current != null && current.isCommitting() ? DatabaseOutage.asUnconfirmed(e) : e;
         } finally {
             begun.thread.end();

@@ -2,26 +2,34 @@ package dev.tidings.spring.internal.transaction;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.TrackedConnection;
+import dev.tidings.spi.DatabaseOutage;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ReflectionUtils;
 
 /** The connection that Spring hands out in a writing transaction. The owner hears what the application does with it. */
-public final class TransactionConnection extends TrackedConnection implements ConnectionProxy {
+public final class TransactionConnection extends TrackedConnection implements ConnectionProxy, LastWrites.Host {
+
+    private static final long MOMENT = Duration.ofMillis(50).toNanos();
 
     /** Protected, and Spring has no other way to put a wrapper into a transaction. */
     private static final Method SET_CONNECTION =
@@ -36,6 +44,13 @@ public final class TransactionConnection extends TrackedConnection implements Co
     private final OwnedTransaction owner;
     private @Nullable LateMessages late; // set once the transaction has ended
     private volatile @Nullable Connection target; // another thread may abort it
+    private volatile @Nullable Connection held; // the store's, around the target
+    private @Nullable Exception failureOfHeld;
+    private long usedAt = System.nanoTime() - MOMENT;
+    private boolean seesCommit;
+    private boolean isBegunByTidings;
+    private boolean isPastCallbacks;
+    private boolean isHolding;
 
     private TransactionConnection(ConnectionHolder holder, OwnedTransaction owner) {
         this.holder = holder;
@@ -44,12 +59,79 @@ public final class TransactionConnection extends TrackedConnection implements Co
     }
 
     /** Returns null if the transaction has no connection. */
-    static @Nullable TransactionConnection track(TransactionStatus transaction, OwnedTransaction owner) {
+    static @Nullable TransactionConnection track(
+            TransactionManager manager, TransactionStatus transaction, OwnedTransaction owner) {
         var holder = holderOf(transaction);
         if (holder == null) return null;
         var tracked = new TransactionConnection(holder, owner);
         ReflectionUtils.invokeMethod(SET_CONNECTION, holder, tracked);
+        tracked.seesCommit = commitsPlainly(manager);
         return tracked;
+    }
+
+    /** JPA commits on its own connection. A subclass or another listener may do anything before the commit. */
+    private static boolean commitsPlainly(TransactionManager manager) {
+        return (manager.getClass() == DataSourceTransactionManager.class
+                        || manager.getClass() == JdbcTransactionManager.class)
+                && ((DataSourceTransactionManager) manager)
+                                .getTransactionExecutionListeners()
+                                .size()
+                        == 1;
+    }
+
+    /** Notes that Tidings commits right after its work. Returns null if the work has joined another transaction. */
+    static @Nullable TransactionConnection begunByTidings(TransactionStatus transaction) {
+        var tracked = transaction.isNewTransaction() ? in(holderOf(transaction)) : null;
+        if (tracked != null) tracked.isBegunByTidings = true;
+        return tracked;
+    }
+
+    void pastCallbacks() {
+        isPastCallbacks = true;
+    }
+
+    /** A callback must not run for a duplicate, so the inbox's key waits only if there is none. */
+    @Override
+    public void setHolding(boolean isWanted) {
+        isHolding = isWanted && seesCommit && !owner.isExposed() && (isPastCallbacks || isUnobserved());
+    }
+
+    @Override
+    public boolean isHolding() {
+        return isHolding;
+    }
+
+    @Override
+    public Connection innerTarget() {
+        return PoolOfHandlers.behindLazy(pooled());
+    }
+
+    @Override
+    public void forwardTo(Connection ofStore) {
+        held = ofStore;
+    }
+
+    @Override
+    public boolean isUnobserved() {
+        return isBegunByTidings
+                && owner.isOfHandler()
+                && TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.getSynchronizations().size() == 1;
+    }
+
+    /**
+     * Right after a statement, a silent write is hardly more likely than a silent commit. Only Tidings' own callers learn
+     * whether an outage came before the commit: Spring reports its failed rollback.
+     */
+    @Override
+    public boolean mayJoinSlowCommit() {
+        return (!isBegunByTidings || owner.isOfHandler()) && System.nanoTime() - usedAt < MOMENT;
+    }
+
+    /** Returns why a commit with held writes has failed. Spring drops this exception if its rollback fails too. */
+    @Nullable
+    Exception failureOfHeld() {
+        return failureOfHeld;
     }
 
     /** Spring keeps the connection on the thread for the callbacks that follow. */
@@ -82,7 +164,7 @@ public final class TransactionConnection extends TrackedConnection implements Co
 
     /** A data source may recognize its own connection when Spring returns it. */
     private void untrack() {
-        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, target());
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, pooled());
     }
 
     /**
@@ -114,7 +196,12 @@ public final class TransactionConnection extends TrackedConnection implements Co
     }
 
     @Override
-    protected Connection target() {
+    public Connection target() {
+        var ofStore = held;
+        return ofStore != null ? ofStore : pooled();
+    }
+
+    private Connection pooled() {
         if (target == null) target = handle.getConnection();
         return target;
     }
@@ -122,7 +209,7 @@ public final class TransactionConnection extends TrackedConnection implements Co
     @Override
     public Connection getTargetConnection() {
         unwraps(Connection.class);
-        return target();
+        return pooled();
     }
 
     @Override
@@ -133,13 +220,33 @@ public final class TransactionConnection extends TrackedConnection implements Co
     /** A library that does not know Spring may commit early. */
     @Override
     public void commit() throws SQLException {
+        seesCommit = false;
         owner.store(owner.framework()::writeChanges);
-        super.commit();
+        try {
+            super.commit();
+        } catch (SQLException | RuntimeException e) {
+            if (held == null) throw e;
+            failureOfHeld = e;
+            if (!isPastCallbacks) owner.refuseCommit("An early commit has failed, but the work continued.");
+            // A pool would keep a connection whose server refuses to write.
+            if (DatabaseOutage.isReadOnly(e) && isUnobserved()) abort(Runnable::run);
+            throw e;
+        } finally {
+            held = null;
+        }
+    }
+
+    @Override
+    public void rollback() throws SQLException {
+        seesCommit = false;
+        held = null;
+        super.rollback();
     }
 
     @Override
     protected void beforeUse(@Nullable String sql) {
         if (late != null && sql != null) late.beforeStatement(sql);
+        if (sql != null) usedAt = System.nanoTime();
         super.beforeUse(sql);
     }
 }
