@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  *
  * @param rows of a relay's batch. With few, a relay is soon behind and asks others to share
  * @param longestRestMillis between two transactions, so that rows join a batch whose confirms are under way; 0 for none
- * @param hasEarlierRelease whether the second publisher always shares the lanes, as previews 1 to 3 do
+ * @param hasEarlierRelease whether the second publisher always shares the lanes and knows no reservations, as previews 1 to 3 do
  * @param takesLists whether the handlers of batches take lists
  */
 record BatchPlan(int rows, int longestRestMillis, boolean hasEarlierRelease, boolean takesLists) {
@@ -27,7 +27,7 @@ record BatchPlan(int rows, int longestRestMillis, boolean hasEarlierRelease, boo
 
     /** Returns the store as a publisher uses it. */
     Store storeOf(int publisher, Store store) {
-        return hasEarlierRelease && publisher == 1 ? AlwaysSharing.in(store) : store;
+        return hasEarlierRelease && publisher == 1 ? AlwaysSharing.in(Reservations.off(store)) : store;
     }
 
     void rest(SimulatedProcess process) {

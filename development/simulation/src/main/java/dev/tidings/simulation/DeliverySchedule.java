@@ -8,7 +8,6 @@ import dev.tidings.Message;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import dev.tidings.TidingsException;
 import dev.tidings.Transaction;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.deadletter.ReplayPace;
@@ -67,6 +66,9 @@ final class DeliverySchedule {
     private final Wiring wiring;
     private final SchedulePlan plan;
     private final BatchPlan batches;
+    private final SendPlan sends;
+    private final Traffic traffic;
+    private final Business business;
     private final Simulation simulation;
     private final Chances chances;
     private final InMemoryBroker broker = InMemoryBroker.create();
@@ -80,7 +82,7 @@ final class DeliverySchedule {
     private final Map<String, Long> triedAt = new HashMap<>();
     private final Map<String, Integer> deaths = new HashMap<>();
     private final int[] published;
-    private final boolean[] publishing;
+    private final int[] publishing; // the threads of each instance that are not done
     private boolean healed;
 
     private record Received(String queue, String id) {}
@@ -94,15 +96,28 @@ final class DeliverySchedule {
     }
 
     DeliverySchedule(long seed, Wiring wiring, Failovers failovers) {
+        this(
+                seed,
+                wiring,
+                failovers,
+                failovers == Failovers.NONE
+                        ? SendPlan.drawn(seed)
+                        : SendPlan.drawn(seed).withFaults());
+    }
+
+    DeliverySchedule(long seed, Wiring wiring, Failovers failovers, SendPlan sends) {
+        this.sends = sends;
+        this.traffic = new Traffic(sends);
+        this.business = new Business(sends);
         this.failovers = failovers;
         this.seed = seed;
         this.wiring = wiring;
         var lots = new SplittableRandom(~seed);
-        this.plan = SchedulePlan.drawn(lots);
+        this.plan = SchedulePlan.drawn(lots).fittedTo(sends);
         this.batches = BatchPlan.drawn(lots);
         this.simulation = new Simulation(seed);
         this.published = new int[plan.publishing()];
-        this.publishing = new boolean[plan.publishing()];
+        this.publishing = new int[plan.publishing()];
         this.chances = new Chances(plan.crash(), plan.outage(), plan.pause());
         var random = Failovers.random(seed);
         int ofA = failovers == Failovers.NONE ? 0 : random.nextInt(Failovers.MOST + 1);
@@ -125,22 +140,30 @@ final class DeliverySchedule {
                 simulation.steps(),
                 chances.crashes(),
                 chances.mishaps(),
-                ledger.happened());
+                ledger.happened(),
+                traffic.count());
     }
 
     private void runUntilQuiet() throws SQLException {
         var format = new ReferenceFormat();
         var mishaps = storeA.besides(storeB.besides(chances));
         var world = new Service.World(
-                simulation, broker, format, mishaps, plan.network(), wiring, messages -> note(messages, format));
+                simulation,
+                broker,
+                format,
+                mishaps,
+                plan.network(),
+                wiring,
+                traffic.besides(messages -> note(messages, format)));
         for (int i = 0; i < plan.consuming(); i++)
-            services.add(new Service(world, "b" + i, storeB, (builder, process) -> consume(builder, process)));
+            services.add(
+                    new Service(world, "b" + i, traffic.to(storeB), (builder, process) -> consume(builder, process)));
         // A later subscriber would miss earlier messages.
         services.getFirst().start();
         simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CHAOS);
         services.subList(1, plan.consuming()).forEach(Service::start);
         for (int i = 0; i < plan.publishing(); i++) {
-            var service = new Service(world, "a" + i, storeA, publishing(i));
+            var service = new Service(world, "a" + i, traffic.to(storeA), publishing(i));
             services.add(service);
             service.start();
         }
@@ -203,13 +226,15 @@ final class DeliverySchedule {
     }
 
     private void judge() {
+        if (sends.isFaultless())
+            traffic.duplicate().ifPresent(id -> ledger.violated(id + " was sent twice without a fault"));
         ledger.judge(
                 plan.queues(),
                 plan.queues().stream().filter(SchedulePlan.ORDERED::equals).toList());
     }
 
     private boolean hasPublished(int which) {
-        return published[which] >= failovers.work(plan.events()) && !publishing[which];
+        return published[which] >= failovers.work(plan.events()) && publishing[which] == 0;
     }
 
     private boolean isEmpty() {
@@ -291,12 +316,16 @@ final class DeliverySchedule {
 
             @Override
             public Store adapt(Store store) {
-                return batches.storeOf(which, store);
+                return sends.isFaultless() ? store : batches.storeOf(which, store);
             }
 
             @Override
             public void run(Tidings tidings) {
-                publish(tidings, which, requireNonNull(running));
+                var process = requireNonNull(running);
+                publishing[which] = sends.threads();
+                for (int i = 1; i < sends.threads(); i++)
+                    process.start("publisher", () -> publish(tidings, which, process));
+                publish(tidings, which, process);
             }
         };
     }
@@ -306,15 +335,9 @@ final class DeliverySchedule {
             failovers.rest(process);
             batches.rest(process);
             int number = published[which]++;
-            var event = new Happened(subject(which, number % plan.subjects()), number);
-            publishing[which] = true;
-            try {
-                tidings.inTransaction(tx -> tx.publish(event));
-            } catch (TidingsException e) {
-                // The ledger knows whether the transaction has committed.
-            }
+            business.publish(tidings, subject(sends.sharesSubjects() ? 0 : which, number % plan.subjects()), process);
         }
-        publishing[which] = false;
+        publishing[which]--;
     }
 
     private String subject(int which, int number) {
@@ -346,6 +369,8 @@ final class DeliverySchedule {
     private void handle(String queue, Message<Happened> message, Transaction tx, SimulatedProcess process) {
         int tried = tries.merge(queue + " " + message.id(), 1, Integer::sum);
         if (tried > MOST_TRIES) ledger.violated(queue + " tried " + message.data() + " " + tried + " times");
+        if (sends.isFaultless() && tried > traffic.commitsOf(message.id()))
+            ledger.violated(queue + " ran its handler twice for " + message.data() + " without a fault");
         var before = triedAt.put(queue + " " + message.id(), simulation.now());
         if (before != null && letsHandlersEnd() && simulation.now() - before > LONGEST_BETWEEN_TRIES.toNanos())
             ledger.violated(queue + " left " + message.data() + " waiting longer than its backoff");
@@ -369,6 +394,7 @@ final class DeliverySchedule {
             var message = format.named(each.message().properties().messageId());
             switch (message.data()) {
                 case Happened it -> {
+                    business.committed(it);
                     ledger.happened(new Ledger.Event(message.id(), it.subject(), it.number()));
                     if (storeA.isLosing()) ledger.lost(message.id());
                 }

@@ -52,6 +52,7 @@ final class EventSchedule {
     private final EventPlan plan;
     private final Simulation simulation;
     private final Chances chances;
+    private final Traffic traffic;
     private final Failovers failovers;
     private final ReplicatedStore store;
     private final ReferenceFormat format = new ReferenceFormat();
@@ -72,6 +73,7 @@ final class EventSchedule {
     EventSchedule(long seed, Wiring wiring, Failovers failovers) {
         this.failovers = failovers;
         this.seed = seed;
+        this.traffic = new Traffic(SendPlan.drawn(seed));
         this.wiring = wiring;
         this.plan = EventPlan.drawn(new SplittableRandom(~seed));
         this.faults = new ProjectionFaults(seed, plan, ledger);
@@ -98,7 +100,8 @@ final class EventSchedule {
                 simulation.steps(),
                 chances.crashes(),
                 chances.mishaps(),
-                streams().map(stream -> events(stream).size()).sum());
+                streams().map(stream -> events(stream).size()).sum(),
+                traffic.count());
     }
 
     private void runUntilQuiet() {
@@ -109,8 +112,9 @@ final class EventSchedule {
                 store.besides(chances),
                 SimulatedBroker.Network.PERFECT,
                 wiring,
-                this::note);
-        for (int i = 0; i < plan.instances(); i++) services.add(new Service(world, "e" + i, store, new Instance(i)));
+                traffic.besides(this::note));
+        for (int i = 0; i < plan.instances(); i++)
+            services.add(new Service(world, "e" + i, traffic.to(store), new Instance(i)));
         services.forEach(Service::start);
         for (var service : services)
             if (simulation.random().nextDouble() < plan.closing())

@@ -1,8 +1,7 @@
 package dev.tidings.simulation;
 
 import dev.tidings.EventType;
-import dev.tidings.Subject;
 
-/** The event of a simulated service. */
+/** The event of a simulated service. The ledger orders it by its subject, even if its message has none. */
 @EventType("simulation.happened")
-record Happened(@Subject String subject, int number) {}
+record Happened(String subject, int number) {}

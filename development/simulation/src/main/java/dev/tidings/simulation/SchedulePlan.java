@@ -73,6 +73,50 @@ record SchedulePlan(
         return random.nextInt(10) == 0 ? large(random) : small(random);
     }
 
+    /** Returns this plan with two publishers if they share subjects, and without faults if there must be none. */
+    SchedulePlan fittedTo(SendPlan sends) {
+        int publishers = sends.sharesSubjects() ? 2 : publishing;
+        return sends.isFaultless()
+                ? new SchedulePlan(
+                        publishers,
+                        consuming,
+                        events,
+                        subjects,
+                        oneLane,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        Duration.ZERO,
+                        batch,
+                        concurrency,
+                        queues,
+                        new Network(0, 0, network.slowest()))
+                : new SchedulePlan(
+                        publishers,
+                        consuming,
+                        events,
+                        subjects,
+                        oneLane,
+                        crash,
+                        outage,
+                        pause,
+                        disruptions,
+                        closing,
+                        failing,
+                        broken,
+                        killers,
+                        away,
+                        batch,
+                        concurrency,
+                        queues,
+                        network);
+    }
+
     private static SchedulePlan large(RandomGenerator random) {
         return new SchedulePlan(
                 random.nextInt(1, 3),

@@ -1,13 +1,13 @@
 package dev.tidings.simulation;
 
 import dev.tidings.eventstore.Projections;
+import dev.tidings.internal.outbox.ReservingOutbox;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.OutboxView;
@@ -68,7 +68,7 @@ final class ServerPorts extends ForwardingStore implements StoreFixture {
         this.servers = servers;
         this.wiring = wiring;
         this.outbox = new OutboxParts(
-                port(Outbox.class, server -> server.outbox().outbox()),
+                port(ReservingOutbox.class, Reservations::of),
                 port(Schedule.class, server -> server.outbox().schedule()),
                 port(Lanes.class, server -> server.outbox().lanes()),
                 port(OutboxRecords.class, server -> server.outbox().records()),

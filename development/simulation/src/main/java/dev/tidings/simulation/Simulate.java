@@ -49,6 +49,7 @@ public final class Simulate {
      * @param violations each with its seed
      * @param medianSteps median number of steps per schedule
      * @param medianCrashes median number of process deaths per schedule
+     * @param percentDirect share of the messages that the committing instance has sent itself
      */
     public record Summary(
             long schedules,
@@ -57,13 +58,14 @@ public final class Simulate {
             int medianCrashes,
             int medianMishaps,
             long events,
+            double percentDirect,
             Duration took) {
 
         @Override
         public String toString() {
             double seconds = Math.max(1, took.toMillis()) / 1_000.0;
             var text =
-                    "%,d schedules, %,d events, %d violations; %.0f schedules a second; medians: %d steps, %d crashes, %d mishaps%n"
+                    "%,d schedules, %,d events, %d violations; %.0f schedules a second; medians: %d steps, %d crashes, %d mishaps; %.0f%% of the messages sent by their committer%n"
                             .formatted(
                                     schedules,
                                     events,
@@ -71,7 +73,8 @@ public final class Simulate {
                                     schedules / seconds,
                                     medianSteps,
                                     medianCrashes,
-                                    medianMishaps);
+                                    medianMishaps,
+                                    percentDirect);
             return text + String.join("\n", violations.subList(0, Math.min(20, violations.size())));
         }
     }
@@ -85,9 +88,11 @@ public final class Simulate {
         private final List<String> violations = new ArrayList<>();
         private long schedules;
         private long events;
+        private Traffic.Count traffic = new Traffic.Count(0, 0);
 
         void add(ScheduleResult result) {
             schedules++;
+            traffic = traffic.plus(result.traffic());
             events += result.events();
             steps[(int) Math.min(steps.length - 1, result.steps() / 10)]++;
             crashes[Math.min(crashes.length - 1, result.crashes())]++;
@@ -103,6 +108,7 @@ public final class Simulate {
                     median(crashes),
                     median(mishaps),
                     events,
+                    traffic.percentDirect(),
                     took);
         }
 

@@ -59,6 +59,7 @@ final class WaitSchedule {
     private final Wiring wiring;
     private final Simulation simulation;
     private final Chances chances;
+    private final Traffic traffic;
     private final InMemoryStore store;
     private final InMemoryStore customersStore;
     private final InMemoryBroker broker = InMemoryBroker.create();
@@ -76,6 +77,7 @@ final class WaitSchedule {
 
     WaitSchedule(long seed, Wiring wiring, WaitPlan plan) {
         this.seed = seed;
+        this.traffic = new Traffic(SendPlan.drawn(seed));
         this.plan = plan;
         this.wiring = wiring;
         this.simulation = new Simulation(seed);
@@ -100,14 +102,19 @@ final class WaitSchedule {
                 simulation.steps(),
                 chances.crashes(),
                 chances.mishaps(),
-                published);
+                published,
+                traffic.count());
     }
 
     private void start() {
-        var world = new Service.World(simulation, broker, format, new Faults(), plan.network(), wiring, new Notes());
+        var world = new Service.World(
+                simulation, broker, format, new Faults(), plan.network(), wiring, traffic.besides(new Notes()));
         for (int i = 0; i < plan.instances(); i++)
             services.add(new Service(
-                    world, "b" + i, store, (builder, process) -> ReviewSaga.configure(builder.relay(RELAY), plan)));
+                    world,
+                    "b" + i,
+                    traffic.to(store),
+                    (builder, process) -> ReviewSaga.configure(builder.relay(RELAY), plan)));
         services.forEach(Service::start);
         // The instances declare their queues, and their timers get out of step with the plan.
         simulation.run(

@@ -34,5 +34,6 @@ class AllSchedulesTest {
         assertThat(summary.schedules()).isEqualTo(schedules);
         assertThat(summary.medianSteps()).isGreaterThan(30);
         assertThat(summary.medianCrashes()).isPositive();
+        assertThat(summary.percentDirect()).isGreaterThan(20);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tidings.testkit.internal.simulation.PortCalls;
 import dev.tidings.testkit.internal.simulation.SimulatedProcess;
 import dev.tidings.testkit.internal.simulation.Simulation;
+import dev.tidings.testkit.internal.simulation.Wiring;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -45,14 +46,14 @@ class SimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {901_601_686, 911_173_708, 914_586_088})
     void the_simulation_waits_for_a_paused_instance(long seed) {
-        assertThat(new DeliverySchedule(seed).run().violation()).isEmpty();
+        assertThat(byRelays(seed, Wiring.SOUND).violation()).isEmpty();
     }
 
     /** Rare schedules: a relay pauses past its lease just before it asks for a row again, and then stores its floors. */
     @ParameterizedTest
     @ValueSource(longs = {1_001_632_021, 1_002_703_491, 1_103_230_697})
     void a_relay_that_has_overslept_hides_no_row_from_the_next_owner(long seed) {
-        assertThat(new DeliverySchedule(seed).run().violation()).isEmpty();
+        assertThat(byRelays(seed, Wiring.SOUND).violation()).isEmpty();
     }
 
     @ParameterizedTest
@@ -60,12 +61,31 @@ class SimulationTest {
     @Tag("release-planted")
     void a_planted_bug_is_found(PlantedBug bug) {
         var found = LongStream.range(0, PATIENCE)
-                .mapToObj(seed -> new DeliverySchedule(seed, bug).run())
+                .mapToObj(seed -> byRelays(seed, bug))
                 .filter(result -> result.violation().isPresent())
                 .findFirst();
 
         found.ifPresent(result -> System.out.println(
                 bug + ": schedule " + result.seed() + ": " + result.violation().get()));
         assertThat(found).as("%s within %d schedules", bug, PATIENCE).isPresent();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("release-planted")
+    void a_planted_bug_of_the_sender_is_found(PlantedSenderBug bug) {
+        var found = LongStream.range(0, PATIENCE)
+                .mapToObj(seed -> new DeliverySchedule(seed, bug, bug.failovers()).run())
+                .filter(result -> result.violation()
+                        .filter(what -> what.contains(bug.symptom()))
+                        .isPresent())
+                .findFirst();
+
+        found.ifPresent(result -> System.out.println(bug + ": " + result));
+        assertThat(found).as("%s within %d schedules", bug, PATIENCE).isPresent();
+    }
+
+    private static ScheduleResult byRelays(long seed, Wiring wiring) {
+        return new DeliverySchedule(seed, wiring, Failovers.NONE, SendPlan.RELAY_ONLY).run();
     }
 }

@@ -3,8 +3,10 @@ package dev.tidings.simulation.engines;
 import static java.time.Duration.ofMillis;
 
 import dev.tidings.EventType;
+import dev.tidings.MessageProperties;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
+import dev.tidings.internal.publish.LocalDelivery;
 import dev.tidings.simulation.AlwaysSharing;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
@@ -26,7 +28,7 @@ final class RelayStage {
     record Repaired(int time) {}
 
     /** A message from an instance to the broker. */
-    record Sent(String instance, Object what, Duration at) {}
+    record Sent(String instance, Object what, Duration at, MessageProperties properties) {}
 
     private final Stage stage = new Stage();
     private final List<Sent> sent = new ArrayList<>();
@@ -34,6 +36,7 @@ final class RelayStage {
     private Function<Object, @Nullable PublishOutcome> answers = what -> null;
     private Duration answersTake = Duration.ZERO;
     private Duration publishingTakes = Duration.ZERO;
+    private @Nullable LocalDelivery local;
 
     Stage stage() {
         return stage;
@@ -59,6 +62,11 @@ final class RelayStage {
     /** Makes each publish take this time. */
     void publishingTakes(Duration time) {
         publishingTakes = time;
+    }
+
+    /** Gives this port to the brokers of instances that start from now on. */
+    void deliversLocally(LocalDelivery port) {
+        local = port;
     }
 
     Sender start(String name) {
@@ -136,6 +144,11 @@ final class RelayStage {
             }
         }
 
+        @Override
+        public <T> @Nullable T adapterPort(Class<T> port) {
+            return port.isInstance(local) ? port.cast(local) : super.adapterPort(port);
+        }
+
         void cutOff(boolean cutOff) {
             this.cutOff = cutOff;
         }
@@ -148,7 +161,7 @@ final class RelayStage {
         @Override
         public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
             if (publishingTakes.isPositive()) waitsToPublish();
-            sent.add(new Sent(name, stage.data(message), stage.now()));
+            sent.add(new Sent(name, stage.data(message), stage.now(), message.properties()));
             var instead = answers.apply(stage.data(message));
             var outcome = instead != null
                     ? instead

@@ -341,6 +341,15 @@ final class Stage {
                     .start("transaction", () -> requireNonNull(tidings).inTransaction(work));
         }
 
+        /** Runs code of the application on a new thread. */
+        void runs(Consumer<Tidings> code) {
+            requireNonNull(process).start("application", () -> code.accept(requireNonNull(tidings)));
+        }
+
+        void freezes(Duration time) {
+            requireNonNull(process).pause(time);
+        }
+
         /** Appends an event to the stream of a door. */
         void appends(String door, Record event) {
             var running = requireNonNull(tidings);

@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.outbox.ReservingOutbox;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Lane;
@@ -30,11 +31,12 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An outbox in memory. Guarded by the database. */
-final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView {
+final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Supplier<ReservingOutbox> {
 
     private final MemoryDatabase database;
     private final MemoryLanes lanes;
@@ -45,22 +47,34 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView {
     private final TreeMap<OutboxRecord.Key, MemoryRow> rows =
             new TreeMap<>(comparingInt(OutboxRecord.Key::lane).thenComparingLong(OutboxRecord.Key::id));
 
+    private final MemoryReservations reservations;
+
     MemoryOutbox(MemoryDatabase database, MemoryLanes lanes) {
         this.database = database;
         this.lanes = lanes;
+        this.reservations = new MemoryReservations(database, this, rows, floors);
+    }
+
+    /** Returns this outbox with reservations. Only Tidings' own simulation asks for it, so users' crash points stay. */
+    @Override
+    public ReservingOutbox get() {
+        return reservations;
     }
 
     @Override
     public void add(Connection connection, List<PendingMessage> messages) throws SQLException {
         MemoryConnection.write(database, connection, transaction -> {
-            for (var message : messages) {
-                int lane = laneOf(message);
-                long id = lastIds.merge(lane, 1L, Long::sum); // a rollback does not free the id, so that there are gaps
-                var row = MemoryRow.fresh(lane, id, message, database.now());
-                transaction.add(() -> rows.put(new OutboxRecord.Key(lane, id), row));
-            }
+            for (var message : messages) insert(transaction, message);
             return messages.size();
         });
+    }
+
+    OutboxRecord.Key insert(MemoryTransaction transaction, PendingMessage message) {
+        int lane = laneOf(message);
+        long id = lastIds.merge(lane, 1L, Long::sum); // a rollback does not free the id, so that there are gaps
+        var row = MemoryRow.fresh(lane, id, message, database.now());
+        transaction.add(() -> put(row));
+        return new OutboxRecord.Key(lane, id);
     }
 
     /** Returns whether the message is still in the outbox. */

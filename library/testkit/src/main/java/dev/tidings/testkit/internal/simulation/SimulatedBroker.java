@@ -21,13 +21,21 @@ public final class SimulatedBroker extends ForwardingBroker {
     private final Mishaps mishaps;
     private final Network network;
     private final Wiring wiring;
+    private final Consumer<OutgoingMessage> attempts;
 
-    SimulatedBroker(Broker broker, SimulatedProcess process, Mishaps mishaps, Network network, Wiring wiring) {
+    SimulatedBroker(
+            Broker broker,
+            SimulatedProcess process,
+            Mishaps mishaps,
+            Network network,
+            Wiring wiring,
+            Consumer<OutgoingMessage> attempts) {
         super(broker);
         this.process = process;
         this.mishaps = mishaps;
         this.network = network;
         this.wiring = wiring;
+        this.attempts = attempts;
         process.atDeath(broker::close);
     }
 
@@ -58,6 +66,7 @@ public final class SimulatedBroker extends ForwardingBroker {
     @Override
     public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
         step("publish", true);
+        attempts.accept(message);
         var outcome = send(message);
         step("publish", false);
         return outcome;

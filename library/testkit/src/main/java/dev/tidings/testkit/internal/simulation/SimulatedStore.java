@@ -1,6 +1,9 @@
 package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Pauses;
+import dev.tidings.internal.outbox.Reservation;
+import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.DeduplicationResult;
@@ -11,6 +14,7 @@ import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.Lanes;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
+import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.spi.store.ProjectionLog;
@@ -76,6 +80,9 @@ public final class SimulatedStore extends ForwardingStore {
 
         /** @param keys the new entries of the inbox */
         default void handled(List<InboxKey> keys) {}
+
+        /** Hears each attempt to give a message to the broker. */
+        default void sent(OutgoingMessage message) {}
     }
 
     SimulatedStore(
@@ -93,7 +100,9 @@ public final class SimulatedStore extends ForwardingStore {
         this.wiring = wiring;
         var parts = store.outbox();
         this.outbox = new OutboxParts(
-                noting(port(Outbox.class, wiring.outbox(parts.outbox()))),
+                parts.outbox() instanceof ReservingOutbox reserving
+                        ? new NotedReservations(port(ReservingOutbox.class, wiring.reservations(reserving)))
+                        : noting(port(Outbox.class, wiring.outbox(parts.outbox()))),
                 port(Schedule.class, parts.schedule()),
                 port(Lanes.class, wiring.lanes(parts.lanes())),
                 new UncheckedCursors(port(OutboxRecords.class, wiring.records(parts.records()))),
@@ -121,6 +130,32 @@ public final class SimulatedStore extends ForwardingStore {
         };
     }
 
+    private record NotedReservations(ReservingOutbox outbox) implements ReservingOutbox {
+        @Override
+        public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
+            noting(outbox).add(transaction, messages);
+        }
+
+        @Override
+        public void reserve(Connection transaction, List<Reservation> messages) throws SQLException {
+            outbox.reserve(transaction, messages);
+            var stepping = of(transaction);
+            for (var each : messages) stepping.published.add(each.message());
+            stepping.reserved.addAll(messages);
+        }
+
+        @Override
+        public Map<OutboxRecord.Key, Found> find(List<OutboxRecord.Key> rows) throws SQLException {
+            return outbox.find(rows);
+        }
+
+        @Override
+        public void settle(List<Reservation> confirmed, List<Reservation> released, List<Reservation> extended)
+                throws SQLException {
+            outbox.settle(confirmed, released, extended);
+        }
+    }
+
     private static Inbox noting(Inbox inbox) {
         return new Inbox() {
             @Override
@@ -145,6 +180,12 @@ public final class SimulatedStore extends ForwardingStore {
     /** Returns an object that is the same for all views of one transaction. */
     public static Object transactionOf(Connection connection) throws SQLException {
         return of(connection);
+    }
+
+    /** Lets the commit first undo all writes from now on, as a wrapper with a savepoint may. Tidings does not see it. */
+    public static void undoAtCommit(Connection transaction) throws SQLException {
+        var stepping = of(transaction);
+        stepping.undoneAtCommit = stepping.setSavepoint();
     }
 
     private static Stepping of(Connection transaction) throws SQLException {
@@ -220,6 +261,8 @@ public final class SimulatedStore extends ForwardingStore {
         private final List<PendingMessage> published = new ArrayList<>();
         private final List<InboxKey> handled = new ArrayList<>();
         private final Map<Object, Done> savepoints = new HashMap<>();
+        private final List<Reservation> reserved = new ArrayList<>(); // since the last rollback of any kind
+        private @Nullable Savepoint undoneAtCommit;
 
         private Stepping(Connection connection) {
             this.connection = connection;
@@ -231,19 +274,26 @@ public final class SimulatedStore extends ForwardingStore {
                 case "commit" -> commit();
                 case "rollback" -> rollBack(method, arguments);
                 case "close" -> close();
-                case "setSavepoint" -> {
-                    var savepoint = connection.setSavepoint();
-                    savepoints.put(savepoint, new Done(published.size(), handled.size()));
-                    yield savepoint;
-                }
+                case "setSavepoint" -> setSavepoint();
                 case "unwrap" -> arguments != null && arguments[0] == Stepping.class ? this : call(method, arguments);
                 default -> call(method, arguments);
             };
         }
 
+        private Savepoint setSavepoint() throws SQLException {
+            var savepoint = connection.setSavepoint();
+            savepoints.put(savepoint, new Done(published.size(), handled.size()));
+            return savepoint;
+        }
+
         private @Nullable Object commit() throws Exception {
             var call = new Call("Connection", "commit", true);
             PortCalls.around(process, mishaps, call, true);
+            if (undoneAtCommit != null) {
+                connection.rollback(undoneAtCommit);
+                goBackTo(savepoints.getOrDefault(undoneAtCommit, Done.NOTHING));
+            }
+            var rows = List.copyOf(reserved);
             if (connection instanceof NotedCommit noted) {
                 noted.commit(this::note);
             } else {
@@ -251,6 +301,7 @@ public final class SimulatedStore extends ForwardingStore {
                 note();
             }
             PortCalls.around(process, mishaps, call, false);
+            if (!rows.isEmpty() && wiring.witnessesCommit(process.random())) rows.forEach(Reservation::committed);
             return null;
         }
 
@@ -267,6 +318,7 @@ public final class SimulatedStore extends ForwardingStore {
         }
 
         private void goBackTo(Done done) {
+            reserved.clear();
             published.subList(done.published(), published.size()).clear();
             handled.subList(done.handled(), handled.size()).clear();
         }

@@ -2,6 +2,7 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Pauses;
+import dev.tidings.internal.outbox.ReservingOutbox;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Transactions;
@@ -17,6 +18,7 @@ import dev.tidings.spi.store.Returns;
 import dev.tidings.spi.store.SagaStore;
 import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.UnhandledMessages;
+import java.util.random.RandomGenerator;
 
 /** Replacements for parts of a service. A test plants a bug with them, which the simulation must find. */
 public interface Wiring {
@@ -30,6 +32,16 @@ public interface Wiring {
 
     default Outbox outbox(Outbox sound) {
         return sound;
+    }
+
+    /** Takes the place of {@link #outbox} for a store with reservations. */
+    default ReservingOutbox reservations(ReservingOutbox sound) {
+        return sound;
+    }
+
+    /** Returns whether the store reports this commit of reserved rows. Otherwise their sender must prove it. */
+    default boolean witnessesCommit(RandomGenerator random) {
+        return random.nextBoolean();
     }
 
     default OutboxRecords records(OutboxRecords sound) {

@@ -1,0 +1,100 @@
+package dev.tidings.simulation;
+
+import dev.tidings.PublishOptions;
+import dev.tidings.Tidings;
+import dev.tidings.TidingsException;
+import dev.tidings.Transaction;
+import dev.tidings.testkit.internal.simulation.SimulatedProcess;
+import dev.tidings.testkit.internal.simulation.SimulatedStore;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.random.RandomGenerator;
+
+/** The transactions of the publishing instances. Each locks the row of its subject, as an application must for order. */
+final class Business {
+
+    private static final int LONGEST_FREEZE_MILLIS = 8_000;
+
+    private final SendPlan plan;
+    private final Map<String, RowLock> locks = new HashMap<>();
+    private int events;
+
+    /** Each thread waits for a permit of its own, so that a dead one holds up no other. */
+    private static final class RowLock {
+        final SimulatedProcess process;
+        final List<Semaphore> waiting = new ArrayList<>();
+
+        RowLock(SimulatedProcess process) {
+            this.process = process;
+        }
+    }
+
+    Business(SendPlan plan) {
+        this.plan = plan;
+    }
+
+    /** Runs one transaction, or two if the caller repeats its message. */
+    void publish(Tidings tidings, String subject, SimulatedProcess process) {
+        var event = new Happened(subject, events++);
+        var options = PublishOptions.none().subject(subject);
+        if (!plan.isVaried()) {
+            transact(tidings, subject, process, tx -> tx.publish(event, options));
+        } else if (process.random().nextInt(6) == 0) {
+            var repeated = options.id("caller-" + event.number()).time(process.now());
+            for (int i = 0; i < 2; i++) transact(tidings, subject, process, tx -> tx.publish(event, repeated));
+        } else {
+            transact(tidings, subject, process, tx -> {
+                if (!plan.isFaultless() && process.random().nextInt(8) == 0)
+                    SimulatedStore.undoAtCommit(tx.connection());
+                tx.publish(event, options);
+                for (int i = process.random().nextInt(4); i > 0; i--) publishMore(tx, event, process.random());
+            });
+        }
+    }
+
+    /** Messages without a subject keep the order of their transaction only while nothing fails (ADR 40). */
+    private void publishMore(Transaction tx, Happened first, RandomGenerator random) throws SQLException {
+        var savepoint = random.nextInt(5) == 0 ? tx.connection().setSavepoint() : null;
+        int number = events++;
+        if (random.nextBoolean())
+            tx.publish(
+                    new Happened(first.subject(), number), PublishOptions.none().subject(first.subject()));
+        else tx.publish(new Happened("none" + (plan.isFaultless() ? first.number() : number), number));
+        if (savepoint != null) tx.connection().rollback(savepoint);
+    }
+
+    private void transact(Tidings tidings, String subject, SimulatedProcess process, Tidings.Work work) {
+        var mine = new RowLock(process);
+        for (var other = locks.putIfAbsent(subject, mine); other != null; other = locks.putIfAbsent(subject, mine)) {
+            var freed = new Semaphore(0);
+            other.waiting.add(freed);
+            freed.acquireUninterruptibly();
+        }
+        process.atDeath(() -> unlock(subject, mine));
+        try {
+            tidings.inTransaction(work);
+        } catch (TidingsException e) {
+            // The ledger knows whether the transaction has committed.
+        }
+        unlock(subject, mine);
+    }
+
+    /** Frees the row at the commit, before the publisher hears of it. */
+    void committed(Happened event) {
+        var lock = locks.get(event.subject());
+        if (lock == null) return;
+        unlock(event.subject(), lock);
+        var random = lock.process.random();
+        if (plan.freeze() > 0 && random.nextDouble() < plan.freeze())
+            lock.process.pause(Duration.ofMillis(random.nextInt(LONGEST_FREEZE_MILLIS)));
+    }
+
+    private void unlock(String subject, RowLock lock) {
+        if (locks.remove(subject, lock)) lock.waiting.forEach(Semaphore::release);
+    }
+}
