@@ -6,6 +6,7 @@ import dev.tidings.torture.bank.Queues;
 import dev.tidings.torture.bug.SeededBug;
 import dev.tidings.torture.fault.FaultInjector;
 import dev.tidings.torture.ledger.Evidence;
+import dev.tidings.torture.ledger.Hop;
 import dev.tidings.torture.ledger.Judge;
 import dev.tidings.torture.ledger.Ledger;
 import dev.tidings.torture.ledger.Violation;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -91,7 +93,7 @@ public final class Run {
         }
         var evidence = settle(ledger, striker);
         progress.end();
-        var violations = new ArrayList<>(Judge.judge(ledger.entries(), evidence, Accounts.MONEY));
+        var violations = new ArrayList<>(judge(ledger, evidence));
         if (witness != null && witness.repeated() > ledger.entries().size() * MOST_REPEATED)
             violations.add(new Violation(
                     Violation.Check.WASTE,
@@ -100,7 +102,13 @@ public final class Run {
             violations.add(new Violation(
                     Violation.Check.HARNESS, "the time ended before the rounds of faults; raise --minutes"));
         striker.failures().forEach(what -> violations.add(new Violation(Violation.Check.HARNESS, what)));
-        return new Findings(plan.load().seed(), began, ledger.entries(), evidence, striker.struck(), violations);
+        return new Findings(
+                plan.load().seed(), began, ledger.entries(), evidence, accounts.sent(), striker.struck(), violations);
+    }
+
+    private List<Violation> judge(Ledger ledger, Evidence evidence) {
+        var hops = world.uses(Transport.POSTGRES) ? EnumSet.allOf(Hop.class) : Hop.withoutOwnSubscriptions();
+        return Judge.judge(ledger.entries(), evidence, Accounts.MONEY, hops);
     }
 
     private void drive(Ledger ledger, FaultInjector striker) throws InterruptedException {
@@ -147,7 +155,7 @@ public final class Run {
             before = pulse;
             if (quiet && isEmpty(pulse)) {
                 var evidence = accounts.evidence(world.queues().depths());
-                if (Judge.judge(ledger.entries(), evidence, Accounts.MONEY).isEmpty()) return evidence;
+                if (judge(ledger, evidence).isEmpty()) return evidence;
             }
             if (!plan.bug().isEmpty() && isProven(ledger)) return accounts.evidence(Map.of());
             // Some planted defects cause endless activity.
@@ -165,7 +173,7 @@ public final class Run {
     /** Returns whether the planted defect has caused a violation that waiting cannot repair. */
     private boolean isProven(Ledger ledger) throws SQLException {
         var evidence = accounts.evidence(Map.of());
-        return Judge.judge(ledger.entries(), evidence, Accounts.MONEY).stream()
+        return judge(ledger, evidence).stream()
                 .anyMatch(violation -> violation.check().isFinal());
     }
 

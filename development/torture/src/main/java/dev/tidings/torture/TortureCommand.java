@@ -224,8 +224,6 @@ public final class TortureCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("the fault rolling-upgrade needs --previous");
             if (transport != Transport.RABBITMQ && orders > 0)
                 throw new IllegalArgumentException("--orders needs --transport rabbitmq");
-            if (transport == Transport.POSTGRES && previous != null)
-                throw new IllegalArgumentException("--previous needs --transport rabbitmq or kafka");
             if (transport == Transport.POSTGRES && nodes() != 1)
                 throw new IllegalArgumentException("--nodes needs --transport rabbitmq or kafka");
             if (rounds < 0 || (rounds > 0 && (orders > 0 || seededBugs)))
@@ -288,7 +286,8 @@ public final class TortureCommand implements Callable<Integer> {
         var load = new TorturePlan.Load(
                 messages, rate, Duration.ofMinutes(minutes), chosen, new TorturePlan.Troubles(1, deadly));
         var plan = new TorturePlan(load, kinds(), faultEvery, Duration.ofSeconds(75), "", rounds);
-        world.begin(new Bank(""));
+        boolean upgrades = kinds().stream().anyMatch(fault -> fault.kind().equals("rolling-upgrade"));
+        world.begin(new Bank("", upgrades ? world.settings().previous() : ""));
         progress.say("broker, databases and processes are running");
         var findings = new Run(world, plan, progress).run();
         var report = Report.of(findings);

@@ -77,6 +77,7 @@ class TortureTest {
             Report.of(findings).print(System.out);
             assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
             assertThat(findings.evidence().effects()).isNotEmpty();
+            assertThat(findings.sent().all()).isPositive();
             assertThat(findings.struck()).extracting(PastFault::kind).containsAll(names);
         }
     }

@@ -1,11 +1,10 @@
 package dev.tidings.torture.bank;
 
-import dev.tidings.postgres.Migrations;
-import dev.tidings.torture.bug.DefectPatch;
 import dev.tidings.torture.ledger.Effect;
 import dev.tidings.torture.ledger.Evidence;
 import dev.tidings.torture.ledger.Evidence.Waiting;
 import dev.tidings.torture.ledger.Hop;
+import dev.tidings.torture.ledger.Sent;
 import dev.tidings.torture.process.DatabaseProcess;
 import dev.tidings.torture.world.Databases;
 import java.sql.Connection;
@@ -13,8 +12,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Prepares and reads the tables of producers and consumers with SQL. Thread-safe. */
 public final class Accounts {
@@ -32,6 +34,24 @@ public final class Accounts {
 
     private static final String MESSAGE = "convert_from(body, 'UTF8')::jsonb -> 'data' ->> ";
 
+    /** Only a committer calls {@code outbox_settle}. Events of the type {@code lost} come from a fault. */
+    private static final String COUNT_SENT = """
+        create table sent (by_committer boolean not null, messages bigint not null);
+        create function count_sent() returns trigger language plpgsql set search_path from current as $$
+        begin
+            insert into sent
+            select current_query() like '%outbox_settle%', count(*) from deleted where type <> 'lost' having count(*) > 0;
+            return null;
+        end $$;
+        create trigger count_sent after delete on outbox referencing old table as deleted execute function count_sent()""";
+
+    private static final String SENT =
+            "select sum(messages) filter (where by_committer), sum(messages) filter (where not by_committer) from sent";
+
+    private static final String UNSCREENED = """
+        (select from effect group by id
+         having bool_or(hop = 'accepted') and not (bool_or(hop = 'screened') and bool_or(hop = 'journaled'))) waiting""";
+
     private final DatabaseProcess producers;
     private final DatabaseProcess consumers;
 
@@ -40,20 +60,22 @@ public final class Accounts {
         this.consumers = databases.consumers();
     }
 
-    /** Recreates the tables of both databases, with the changes of the defect. */
-    void create(DefectPatch bug) throws SQLException {
-        create(producers, Producer.ROLE, BALANCE, bug);
-        create(consumers, Consumer.ROLE, 0, bug);
+    /** Recreates the tables of both databases. */
+    void create(UnaryOperator<String> scriptOfSchema) throws SQLException {
+        create(producers, Producer.ROLE, BALANCE, scriptOfSchema);
+        create(consumers, Consumer.ROLE, 0, scriptOfSchema);
     }
 
-    private static void create(DatabaseProcess database, String schema, long balance, DefectPatch bug)
+    private static void create(
+            DatabaseProcess database, String schema, long balance, UnaryOperator<String> scriptOfSchema)
             throws SQLException {
         try (var connection = database.connect();
                 var statement = connection.createStatement()) {
             statement.execute("drop schema if exists " + schema + " cascade");
-            statement.execute(bug.schema().apply(Migrations.script(schema)));
+            statement.execute(scriptOfSchema.apply(schema));
             statement.execute("set search_path to " + schema);
             statement.execute(Books.TABLES);
+            statement.execute(COUNT_SENT);
             for (int account = 0; account < COUNT; account++)
                 statement.execute("insert into account values ('a" + account + "', " + balance + ")");
         }
@@ -91,19 +113,64 @@ public final class Accounts {
         var effects = new ArrayList<Effect>();
         var outbox = new ArrayList<String>();
         var tries = new HashMap<String, Integer>();
+        var unhandled = new ArrayList<Waiting>();
         long money;
         try (var connection = of(producers, Producer.ROLE)) {
             readEffects(connection, effects);
             readOutbox(connection, outbox);
             money = money(connection);
             readTries(connection, tries);
+            unhandled.addAll(unhandled(connection));
         }
         try (var connection = of(consumers, Consumer.ROLE)) {
             readEffects(connection, effects);
             readOutbox(connection, outbox);
             money += money(connection);
             readTries(connection, tries);
-            return new Evidence(effects, money, tries, new Evidence.Remains(outbox, unhandled(connection), queues));
+            unhandled.addAll(unhandled(connection));
+            return new Evidence(effects, money, tries, new Evidence.Remains(outbox, unhandled, queues));
+        }
+    }
+
+    public Sent sent() throws SQLException {
+        var sides = new ArrayList<Sent>();
+        onBothSides(SENT, row -> sides.add(new Sent(row.getLong(1), row.getLong(2))));
+        return new Sent(
+                sides.stream().mapToLong(Sent::byCommitter).sum(),
+                sides.stream().mapToLong(Sent::byRelay).sum());
+    }
+
+    /** Returns the names of the relays. Each start of a process has a new one. */
+    public Set<String> relays() throws SQLException {
+        var relays = new HashSet<String>();
+        onBothSides("select owner from outbox_relay", row -> relays.add(row.getString(1)));
+        return relays;
+    }
+
+    /** Returns the ids of the messages that producers are sending from memory. */
+    public Set<String> reservedByProducers() throws SQLException {
+        var ids = new HashSet<String>();
+        try (var connection = of(producers, Producer.ROLE)) {
+            each(
+                    connection,
+                    "select message_id from outbox where reserved_until > now()",
+                    row -> ids.add(row.getString(1)));
+        }
+        return ids;
+    }
+
+    /** Returns whether the producers' own subscriptions have handled each accepted transfer. */
+    public boolean isAllScreened() throws SQLException {
+        try (var connection = of(producers, Producer.ROLE)) {
+            return count(connection, UNSCREENED) == 0;
+        }
+    }
+
+    private void onBothSides(String sql, Row reader) throws SQLException {
+        try (var ofProducers = of(producers, Producer.ROLE);
+                var ofConsumers = of(consumers, Consumer.ROLE)) {
+            each(ofProducers, sql, reader);
+            each(ofConsumers, sql, reader);
         }
     }
 

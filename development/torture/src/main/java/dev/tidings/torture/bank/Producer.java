@@ -53,10 +53,12 @@ public final class Producer {
         var settings = WorkerSettings.parse(words);
         var forCounting = settings.pool();
         forCounting.setMaximumPoolSize(1);
-        var tidings = settings.tidings(settings.pool(), ROLE)
+        var builder = settings.tidings(settings.pool(), ROLE)
                 .types(TransferAccepted.class, TransferNoted.class, TransferReminder.class, Obstacle.class)
-                .project(new Statements(forCounting).projection())
-                .build();
+                .project(new Statements(forCounting).projection());
+        if (settings.hasQueuesInPostgres())
+            for (var subscription : Screening.subscriptions()) builder.subscribe(subscription);
+        var tidings = builder.build();
         Runtime.getRuntime().addShutdownHook(new Thread(tidings::close));
         tidings.start();
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.port()), 512);

@@ -61,6 +61,10 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         return concurrency == null ? subscription : subscription.concurrency(concurrency);
     }
 
+    boolean hasQueuesInPostgres() {
+        return broker.getScheme().equals("jdbc");
+    }
+
     /** Returns a pool with the default settings. */
     HikariDataSource pool() {
         return pool(database);

@@ -46,6 +46,7 @@ final class AlteredStore extends ForwardingStore {
         return outbox(new OutboxParts(outbox.outbox(), outbox.schedule(), lanes, outbox.records(), outbox.signal()));
     }
 
+    /** A wrapper of this port cannot reserve rows, so the relay sends all messages. */
     AlteredStore writing(UnaryOperator<Outbox> change) {
         var writing = change.apply(outbox.outbox());
         return outbox(new OutboxParts(writing, outbox.schedule(), outbox.lanes(), outbox.records(), outbox.signal()));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ final class OutboxBug {
                                 free.add(new PendingMessage(message, subject, false));
                         return right.call(arguments[0], free);
                     })))),
-            SeededBug.of(
+            ofRelay(
                     "deleted-when-claimed",
                     "a row goes when it is claimed",
                     "H1",
@@ -74,13 +75,13 @@ final class OutboxBug {
                             OutboxRecords.class,
                             "remove",
                             (arguments, right) -> ((Collection<?>) arguments[1]).size())))),
-            SeededBug.of(
+            ofRelay(
                     "lane-order-ignored",
                     "rows of a lane leave in any order",
                     "H22",
                     "",
                     () -> claims(claim -> claim(claim, claim.rows().reversed()))),
-            SeededBug.of(
+            ofRelay(
                     "subject-together",
                     "several of a subject wait for their confirms",
                     "H22",
@@ -88,7 +89,7 @@ final class OutboxBug {
                     () -> claims(claim -> claim(
                             claim,
                             claim.rows().stream().map(OutboxBug::withoutSubject).toList()))),
-            SeededBug.of(
+            ofRelay(
                     "gap-skipped",
                     "rows below the relay's cursor are not asked for",
                     "H21",
@@ -115,7 +116,7 @@ final class OutboxBug {
                                                 new OutboxRecord.Held(key, new OutboxRecord.Wait.ForAPerson(), reason));
                                 return right.call(arguments[0], held);
                             })))),
-            SeededBug.of(
+            ofRelay(
                     "epoch-not-checked",
                     "whoever lost a lane still claims and removes its rows",
                     "H11",
@@ -143,6 +144,12 @@ final class OutboxBug {
                         })));
             }),
             SeededBug.of(
+                    "always-next",
+                    "a committer sends although an earlier message of the subject waits",
+                    "H22",
+                    "cut-frozen",
+                    () -> DefectPatch.sql("outbox_is_next", "begin", "begin return true;")),
+            SeededBug.of(
                     "scheduled-stays",
                     "a scheduled message moves and stays",
                     "H25",
@@ -153,6 +160,14 @@ final class OutboxBug {
                             "update scheduled s set due_at = clock_timestamp() where")));
 
     private OutboxBug() {}
+
+    /** A defect that shows only in a busy relay. Its processes reserve no rows. */
+    private static SeededBug ofRelay(
+            String word, String what, String hazard, String faults, Supplier<DefectPatch> patch) {
+        var relayOnly =
+                DefectPatch.store(store -> store.writing(outbox -> MethodReplacement.wrap(Outbox.class, outbox)));
+        return SeededBug.of(word, what, hazard, faults, () -> patch.get().and(relayOnly));
+    }
 
     private static List<Settled> settled(Claim claim, List<?> positions) {
         var epochs = new HashMap<Integer, Long>();

@@ -24,7 +24,13 @@ final class QueueBug {
                     "an exclusive consumer does not exclude others",
                     "H23",
                     "",
-                    () -> DefectPatch.queues("is_active", "(e.is_exclusive or c.is_exclusive)", "false")));
+                    () -> DefectPatch.queues("is_active", "(e.is_exclusive or c.is_exclusive)", "false")),
+            SeededBug.onPostgres(
+                    "backlog-skipped",
+                    "a publisher takes its messages although earlier ones wait",
+                    "H23",
+                    "",
+                    () -> DefectPatch.queues("publish_and_take", "and m.is_taken and m.id = last", "and m.is_taken")));
 
     private QueueBug() {}
 }

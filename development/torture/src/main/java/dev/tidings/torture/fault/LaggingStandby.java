@@ -43,6 +43,7 @@ record LaggingStandby() implements BankFault {
             connection.setAutoCommit(false);
             // A request that the driver has given up may still be running.
             statement.execute("lock table " + Producer.ROLE + ".account in exclusive mode");
+            SilentProducers.awaitOwnSubscriptions(world);
             standby.cutOff();
             publishLostEvents(database);
             standby.failOver();

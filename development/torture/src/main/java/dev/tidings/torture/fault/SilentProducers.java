@@ -2,8 +2,10 @@ package dev.tidings.torture.fault;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.torture.bank.Accounts;
 import dev.tidings.torture.bank.Producer;
 import dev.tidings.torture.process.DatabaseProcess;
+import dev.tidings.torture.world.Transport;
 import dev.tidings.torture.world.World;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,12 +37,21 @@ record SilentProducers() implements BankFault {
             await().atMost(Duration.ofMinutes(2))
                     .during(Duration.ofSeconds(1))
                     .until(() -> isIdle(world.databases().producers()));
+            awaitOwnSubscriptions(world);
             for (var producer : world.producers()) producer.toDatabase().silence();
             Thread.sleep(UNTIL_THE_POOL_TESTS);
         } finally {
             quiet.end();
         }
         return new ActiveFault("all producers", AFTERWARDS, () -> {});
+    }
+
+    /** Waits until the producers' handlers have no work. The caller holds the traffic. */
+    static void awaitOwnSubscriptions(World world) {
+        if (!world.uses(Transport.POSTGRES)) return;
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(new Accounts(world.databases())::isAllScreened);
     }
 
     private static boolean isIdle(DatabaseProcess database) throws SQLException {

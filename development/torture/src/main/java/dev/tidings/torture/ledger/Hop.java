@@ -1,6 +1,8 @@
 package dev.tidings.torture.ledger;
 
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 
 /** The places where a transfer takes effect. */
 public enum Hop {
@@ -19,7 +21,16 @@ public enum Hop {
     /** In the subscription to the producer's note, which has the id of the transfer. */
     NOTED_BEFORE,
     /** In the same subscription, for the consumer's note. Id and time are the same, but the source differs. */
-    NOTED_AFTER;
+    NOTED_AFTER,
+    /** In the producers' own subscription to {@code transfer.accepted}, without order. */
+    SCREENED,
+    /** In their ordered subscription to the same event. */
+    JOURNALED;
+
+    /** Returns the hops of a run in which the producers subscribe to nothing. */
+    public static Set<Hop> withoutOwnSubscriptions() {
+        return EnumSet.complementOf(EnumSet.of(SCREENED, JOURNALED));
+    }
 
     /** Returns the name in the tables. */
     public String word() {
@@ -32,13 +43,13 @@ public enum Hop {
 
     /** Returns whether the effects of an account must keep their order at this hop. */
     public boolean isOrdered() {
-        return this == ACCEPTED || this == PROJECTED || this == BOOKED || this == RECEIPTED;
+        return this == ACCEPTED || this == PROJECTED || this == BOOKED || this == RECEIPTED || this == JOURNALED;
     }
 
     /** Returns how many effects an accepted transfer must have at this hop. */
     public int expected(Trouble trouble) {
         return switch (this) {
-            case ACCEPTED, PROJECTED, AUDITED -> 1;
+            case ACCEPTED, PROJECTED, AUDITED, SCREENED, JOURNALED -> 1;
             case BOOKED, RECEIPTED -> trouble.isGivenUp() ? 0 : 1;
             case REMINDED, NOTED_BEFORE, NOTED_AFTER -> trouble == Trouble.REMINDED ? 1 : 0;
         };

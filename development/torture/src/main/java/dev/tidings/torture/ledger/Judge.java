@@ -29,10 +29,13 @@ public final class Judge {
         entries.forEach(entry -> byId.put(entry.transfer().id(), entry));
     }
 
-    /** @param money initial sum of all accounts */
-    public static List<Violation> judge(List<Entry> entries, Evidence evidence, long money) {
+    /**
+     * @param money initial sum of all accounts
+     * @param hops the hops that the run has
+     */
+    public static List<Violation> judge(List<Entry> entries, Evidence evidence, long money, Set<Hop> hops) {
         var judge = new Judge(entries, evidence);
-        judge.effects();
+        judge.effects(hops);
         judge.order();
         judge.money(money);
         judge.deadLetters();
@@ -49,7 +52,7 @@ public final class Judge {
     /**
      * Expects each effect once for an acknowledged transfer, all or none for an unknown one, and none for any other.
      */
-    private void effects() {
+    private void effects(Set<Hop> hops) {
         var counts = new HashMap<String, Map<Hop, Integer>>();
         for (var effect : evidence.effects())
             counts.computeIfAbsent(effect.id(), id -> new HashMap<>()).merge(effect.hop(), 1, Integer::sum);
@@ -57,16 +60,16 @@ public final class Judge {
                 .filter(id -> !byId.containsKey(id))
                 .forEach(id -> found(Check.OUT_OF_NOWHERE, "%s has effects and was never sent", id));
         for (var entry : entries)
-            effectsOf(entry, counts.getOrDefault(entry.transfer().id(), Map.of()));
+            effectsOf(entry, counts.getOrDefault(entry.transfer().id(), Map.of()), hops);
     }
 
-    private void effectsOf(Entry entry, Map<Hop, Integer> counts) {
+    private void effectsOf(Entry entry, Map<Hop, Integer> counts, Set<Hop> hops) {
         var transfer = entry.transfer();
         var answer = entry.answer().orElse(Answer.UNKNOWN);
         boolean accepted =
                 answer == Answer.ACKNOWLEDGED || (answer == Answer.UNKNOWN && counts.containsKey(Hop.ACCEPTED));
         for (var hop : Hop.values()) {
-            int wanted = accepted ? hop.expected(transfer.trouble()) : 0;
+            int wanted = accepted && hops.contains(hop) ? hop.expected(transfer.trouble()) : 0;
             int there = counts.getOrDefault(hop, 0);
             if (there < wanted)
                 found(Check.LOST, "%s (%s, %s) is not %s", transfer.id(), answer, transfer.trouble(), hop.word());

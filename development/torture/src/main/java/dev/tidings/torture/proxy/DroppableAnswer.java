@@ -28,11 +28,11 @@ public enum DroppableAnswer {
             return piece[0] == 'C' && Arrays.equals(COMMIT, Arrays.copyOfRange(piece, 5, piece.length));
         }
     },
-    /** The queues in PostgreSQL have the message, but the publisher gets no answer. Only this row has three columns. */
+    /** The queues in PostgreSQL have the message, but the publisher gets no answer. Only this row has three columns, or five. */
     ROW_OF_PUBLISH(Direction.TO_CLIENT, true) {
         @Override
         boolean is(byte[] piece, byte[] request) {
-            return isRow(piece, 3);
+            return isRow(piece, 3) || isRow(piece, 5);
         }
     },
     /** The queues in PostgreSQL do not get a statement that settles messages. Only it has a list of ids as text. */

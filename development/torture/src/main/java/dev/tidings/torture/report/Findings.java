@@ -3,6 +3,7 @@ package dev.tidings.torture.report;
 import dev.tidings.torture.fault.PastFault;
 import dev.tidings.torture.ledger.Evidence;
 import dev.tidings.torture.ledger.Ledger;
+import dev.tidings.torture.ledger.Sent;
 import dev.tidings.torture.ledger.Violation;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,7 @@ public record Findings(
         Instant began,
         List<Ledger.Entry> entries,
         Evidence evidence,
+        Sent sent,
         List<PastFault> struck,
         List<Violation> violations) {
 

@@ -48,6 +48,11 @@ record Page(Findings findings, Figures figures) {
                 findings.struck().size(),
                 figures.latency().p50(),
                 figures.latency().p99());
+        line(
+                html,
+                "<p>%d messages, %.0f%% sent by their committer.</p>",
+                findings.sent().all(),
+                findings.sent().percentByCommitter());
     }
 
     private void kinds(StringBuilder html) {

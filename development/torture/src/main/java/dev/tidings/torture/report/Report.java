@@ -38,6 +38,9 @@ public final class Report {
         answers().forEach((answer, times) -> out.printf("%8d  %s%n", times, answer));
         effects().forEach((hop, times) -> out.printf("%8d  %s%n", times, hop));
         out.printf(
+                "%8d  messages, %.0f%% sent by their committer%n",
+                findings.sent().all(), findings.sent().percentByCommitter());
+        out.printf(
                 "latency to the receipt: median %.0f ms, 99%% within %.0f ms%n%n",
                 figures.latency().p50(), figures.latency().p99());
         out.printf("%-18s %5s  %22s  %22s%n", "fault", "times", "next effect p50 p99", "longest silence p50 p99");
@@ -80,6 +83,7 @@ public final class Report {
         report.put("clean", findings.isClean());
         report.put("answers", answers());
         report.put("effects", effects());
+        report.put("sent", findings.sent());
         report.put("latencyMillis", figures.latency());
         report.put("faultKinds", figures.kinds());
         report.put(

@@ -11,6 +11,16 @@ public interface Population {
 
     Targets targets();
 
+    /** Returns the queues that must exist before the load begins. */
+    default List<String> queues(Transport transport) {
+        return targets().all();
+    }
+
+    /** Returns the options of the JVMs if they begin on an earlier release, and otherwise none. */
+    default List<String> firstOptions() {
+        return List.of();
+    }
+
     /** Resets the databases to their initial state. */
     void prepare(Databases databases) throws SQLException;
 

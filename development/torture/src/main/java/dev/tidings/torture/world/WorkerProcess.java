@@ -54,6 +54,11 @@ public final class WorkerProcess implements AutoCloseable {
         process.start(Stream.concat(lasting.stream(), options.stream()).toList());
     }
 
+    synchronized void start(List<String> options) throws IOException {
+        this.options = List.copyOf(options);
+        start();
+    }
+
     /**
      * Stops the process in order and starts it with other options of the JVM, which then stay. Returns when it has
      * reached the broker.
@@ -62,10 +67,7 @@ public final class WorkerProcess implements AutoCloseable {
         var soon = await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(50));
         stop();
         soon.until(() -> !toBroker.hasConnections());
-        synchronized (this) {
-            this.options = List.copyOf(options);
-            start();
-        }
+        start(options);
         soon.until(toBroker::hasConnections);
     }
 

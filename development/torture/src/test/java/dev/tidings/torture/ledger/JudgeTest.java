@@ -191,6 +191,7 @@ class JudgeTest {
     }
 
     private List<Violation> violations() {
-        return Judge.judge(entries, new Evidence(effects, money, tries, new Remains(outbox, unhandled, queues)), MONEY);
+        var evidence = new Evidence(effects, money, tries, new Remains(outbox, unhandled, queues));
+        return Judge.judge(entries, evidence, MONEY, Hop.withoutOwnSubscriptions());
     }
 }
