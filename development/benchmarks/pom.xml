@@ -22,6 +22,7 @@
     <eventuate-tram.version>0.36.0.RELEASE</eventuate-tram.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson-2.version>2.22.0</jackson-2.version>
+    <namastack-outbox.version>1.6.0</namastack-outbox.version>
     <spring-amqp.version>4.1.3</spring-amqp.version>
     <spring-framework.version>7.0.11</spring-framework.version>
     <spring-modulith-kafka.version>2.0.3</spring-modulith-kafka.version>
@@ -256,6 +257,11 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.namastack</groupId>
+      <artifactId>namastack-outbox-starter-jdbc</artifactId>
+      <version>${namastack-outbox.version}</version>
     </dependency>
     <!-- Without its starter, so that it brings no auto-configuration. -->
     <dependency>

@@ -29,7 +29,8 @@ final class PlanOptions {
             names = "--seconds",
             paramLabel = "N",
             description = "Time for one contender in one round; default 5. It is 10 for outbox, once and saga,"
-                    + " 3 for size and waiting-sagas, 20 for postgres-idle and 50 for console. With --goals, it is 3.")
+                    + " 3 for size, waiting-sagas and postgres-kill, 20 for postgres-idle and"
+                    + " 50 for console. With --goals, it is 3.")
     private @Nullable Double seconds;
 
     @Option(
@@ -79,7 +80,7 @@ final class PlanOptions {
             names = "--previous",
             paramLabel = "DIR",
             description = "A built checkout of an earlier release. It joins the scenarios publish, consume, outbox,"
-                    + " once, commit-to-effect, saga and events, with tables of its own.")
+                    + " once, saga, events, size, postgres-kill and *-effect.")
     private @Nullable Path previous;
 
     @Option(

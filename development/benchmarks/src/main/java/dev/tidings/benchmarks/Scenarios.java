@@ -4,6 +4,7 @@ import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
 import dev.tidings.benchmarks.scenario.EventAppends;
+import dev.tidings.benchmarks.scenario.KilledRelay;
 import dev.tidings.benchmarks.scenario.MonitoringCost;
 import dev.tidings.benchmarks.scenario.Once;
 import dev.tidings.benchmarks.scenario.OutboxRate;
@@ -65,6 +66,7 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new Size(),
             new WaitingSagas(),
             new PostgresEffect(),
+            new KilledRelay(),
             new PostgresIdle(),
             new PostgresBacklog(),
             new PostgresHeld(),

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,20 @@ class BenchTest {
         assertThat(out.toString()).contains("best other").doesNotContain("missed");
         assertThat(Files.readString(json)).contains("\"goal\" : 0.95", "\"met\" : false");
         assertThat(Files.readString(plot)).contains("0.90").doesNotContain("missed");
+    }
+
+    @Test
+    void a_table_is_printed_although_the_next_one_of_its_scenario_fails() {
+        var failing = new Made("publish", Outcomes.PUBLISH) {
+            @Override
+            public void run(BenchPlan plan, Consumer<ScenarioResult> results) {
+                results.accept(Outcomes.PUBLISH);
+                throw new BenchException("no second table");
+            }
+        };
+
+        assertThat(execute(List.<Scenario>of(failing))).isOne();
+        assertThat(out.toString()).contains("ratio to amqp-client");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.EventAppends;
+import dev.tidings.benchmarks.scenario.KilledRelay;
 import dev.tidings.benchmarks.scenario.Once;
 import dev.tidings.benchmarks.scenario.OutboxRate;
 import dev.tidings.benchmarks.scenario.PostgresBacklog;
@@ -48,11 +49,12 @@ class ShortDatabaseRunTest {
         var outcomes = new CommitToEffect().run(new BenchPlan(0.5, 1).warmedAtMost(0));
 
         assertThat(outcomes).hasSize(2).allSatisfy(outcome -> {
-            assertThat(contenders(outcome))
-                    .containsExactly("Spring stack", "Tidings", "Tidings, batched(50)", "Tidings, lists");
+            assertThat(contenders(outcome)).startsWith("Spring stack", "Modulith with Namastack", "Tidings");
             assertThat(rounds(outcome))
                     .allSatisfy(round -> assertThat(round.messages()).isPositive());
         });
+        assertThat(contenders(outcomes.getFirst())).endsWith("Tidings, batched(50)", "Tidings, lists");
+        assertThat(contenders(outcomes.getLast())).endsWith("Tidings, standby");
         assertThat(outcomes.getFirst().series().getFirst().settings())
                 .contains("Spring Modulith 2.", "publisher-confirm-type=correlated");
         assertThat(rounds(outcomes.getLast()))
@@ -154,6 +156,14 @@ class ShortDatabaseRunTest {
             assertThat(round.busyPercent()).isBetween(0L, 100L);
             assertThat(round.databaseCpuNanos()).isNotEqualTo(Measurement.UNKNOWN);
         });
+    }
+
+    @Test
+    void the_events_of_a_survivor_take_effect_after_the_active_relay_is_killed() throws Exception {
+        var round = rounds(only(new KilledRelay().run(ShortRuns.of(0.2)))).getFirst();
+
+        assertThat(round.messages()).isEqualTo(20);
+        assertThat(round.p50Nanos()).isPositive();
     }
 
     @Test

@@ -5,9 +5,12 @@ import dev.tidings.benchmarks.contender.Schemas;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.worker.Library;
 import dev.tidings.benchmarks.worker.WorkerProcess;
+import dev.tidings.fixtures.PreviousRelease;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One worker for each library. Workers live for all rounds, so that their code stays compiled. */
 public final class Crew implements AutoCloseable {
@@ -50,18 +53,12 @@ public final class Crew implements AutoCloseable {
         return members.getLast();
     }
 
-    /** Starts one more worker, with the class path of an earlier release. */
-    public Member addPrevious(Library library, Place place, String classPath) {
+    /** Starts one more Spring application, on this release; null for the current code. */
+    public Member add(Library library, Place place, @Nullable Path release) {
+        if (release == null) return add(library, place);
+        var classPath = PreviousRelease.classPathWithStarter(release);
         members.add(new Member(library, WorkerProcess.startPrevious(library, place, classPath), true));
         return members.getLast();
-    }
-
-    /** Returns workers that all run an earlier release, with this class path. */
-    static Crew ofPrevious(List<Library> libraries, Place place, String classPath) {
-        var crew = new Crew();
-        for (var library : libraries)
-            crew.members.add(new Member(library, WorkerProcess.startPrevious(library, place, classPath), true));
-        return crew;
     }
 
     public List<Member> members() {

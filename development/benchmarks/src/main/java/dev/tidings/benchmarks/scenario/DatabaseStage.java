@@ -154,6 +154,12 @@ public final class DatabaseStage implements AutoCloseable {
         }
     }
 
+    /** Returns the owners of the outbox's lanes, when each lane has one. */
+    String activeRelays(String schema) throws SQLException, InterruptedException {
+        await("bool_and(expires_at > clock_timestamp()) from " + schema + ".outbox_lane");
+        return text("select string_agg(distinct owner, ' ') from " + schema + ".outbox_lane");
+    }
+
     void awaitEmpty(String... tables) throws SQLException, InterruptedException {
         for (var table : tables) await("not exists (select from " + table + ")");
     }

@@ -48,6 +48,10 @@ final class Fleet implements AutoCloseable {
 
     /** Starts one more instance, and returns the seconds from the launch of its JVM to the end of its start. */
     double grow() throws IOException {
+        return grow(System.getProperty("java.class.path"));
+    }
+
+    double grow(String classPath) throws IOException {
         long began = System.nanoTime();
         var instance = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -56,7 +60,7 @@ final class Fleet implements AutoCloseable {
                         "-XX:+ExitOnOutOfMemoryError",
                         "-XX:+DisplayVMOutputToStderr",
                         "-cp",
-                        System.getProperty("java.class.path"),
+                        classPath,
                         SizedService.class.getName())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -9,7 +9,6 @@ import dev.tidings.benchmarks.service.SpringStack;
 import dev.tidings.benchmarks.service.Variant;
 import dev.tidings.benchmarks.service.WithScheduler;
 import dev.tidings.benchmarks.worker.Library;
-import dev.tidings.fixtures.PreviousRelease;
 import dev.tidings.postgres.PostgresBroker;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,11 +54,7 @@ public final class PostgresEffect implements Scenario.InSteps {
                     entrant(scheduler, ", polling", Variant.POLLING, turns)));
             var ours = new ArrayList<>(List.of(crew.add(Library.STARTER_ALONE, place)));
             var release = plan.releaseWithAllTransports();
-            if (release != null)
-                ours.add(crew.addPrevious(
-                        Library.STARTER_ALONE,
-                        database.queuesOfRelease(plan),
-                        PreviousRelease.classPathWithStarter(release)));
+            if (release != null) ours.add(crew.add(Library.STARTER_ALONE, database.queuesOfRelease(plan), release));
             for (var each : ours) usual.add(entrant(each, "", Variant.USUAL, turns));
 
             var withBatches = new ArrayList<>(usual);
@@ -84,7 +79,7 @@ public final class PostgresEffect implements Scenario.InSteps {
     }
 
     private static Entrant entrant(Crew.Member member, String suffix, Variant variant, DepositTurns turns) {
-        return new Entrant(member.name(suffix), member.worker().publishing(), pace -> {
+        return new Entrant(member.name(suffix), member.worker().publishing() + suffix, pace -> {
             var measured = turns.take(member.worker(), pace, variant);
             tidy(turns.database(), member.own(Schemas.SCHEMA), member.own(QUEUES));
             return measured;

@@ -49,7 +49,16 @@ public final class Size implements Scenario {
         this.instances = instances;
     }
 
-    private record Scale(String name, int queues, int instances, int sagas) {}
+    private record Scale(String name, int queues, int instances, int sagas, boolean isPrevious) {
+
+        String label(String suffix) {
+            return isPrevious ? Series.previous(name + suffix) : name + suffix;
+        }
+
+        String classPath(BenchPlan plan) {
+            return isPrevious ? plan.previous() : System.getProperty("java.class.path");
+        }
+    }
 
     private record Rates(Series messages, Series orders) {}
 
@@ -71,9 +80,12 @@ public final class Size implements Scenario {
     @Override
     public List<ScenarioResult> run(BenchPlan plan) throws Exception {
         try (var database = DatabaseStage.open(plan)) {
-            var usual = new Scale(USUAL, Math.ceilDiv(queues, 10), 1, Math.ceilDiv(plan.backlog(), 1_000));
+            var usual = new Scale(USUAL, Math.ceilDiv(queues, 10), 1, Math.ceilDiv(plan.backlog(), 1_000), false);
             var all = new ArrayList<>(measure(usual, plan, database));
-            all.addAll(measure(new Scale(LARGE, queues, instances, plan.backlog()), plan, database));
+            all.addAll(measure(new Scale(LARGE, queues, instances, plan.backlog(), false), plan, database));
+            // The release runs on the current tables, as after a rollback, because the current code inserts the sagas.
+            if (plan.release() != null)
+                all.addAll(measure(new Scale(LARGE, queues, instances, plan.backlog(), true), plan, database));
             return List.of(
                     ScenarioResult.ofRates(
                             name() + " messages",
@@ -95,7 +107,7 @@ public final class Size implements Scenario {
 
     /** Measures the first of several instances alone, too. That tells the cost of the size from that of more JVMs. */
     private List<Rates> measure(Scale scale, BenchPlan plan, DatabaseStage database) throws Exception {
-        var schema = "size_" + scale.name();
+        var schema = (scale.isPrevious() ? "previous_size_" : "size_") + scale.name();
         database.migrate(schema);
         var sagas = new OpenSagas(database, schema);
         var notes = new ArrayList<String>();
@@ -113,11 +125,11 @@ public final class Size implements Scenario {
                     sagas.bytes() / MEGABYTE);
             for (int i = 0; i < scale.queues(); i++) stage.declare(SizedService.queue(i));
             var beforeInstances = database.text("select clock_timestamp()");
-            startOnFullQueues(scale, fleet, load, notes);
+            startOnFullQueues(scale, plan, fleet, load, notes);
             load.await(Figure.ORDERS, 1 + sagas.continueSome(scale.sagas()), 100, () -> {});
-            if (scale.instances() > 1) rates.add(rates(scale.name() + ", one instance", plan, load, database));
+            if (scale.instances() > 1) rates.add(rates(scale.label(", one instance"), plan, load, database));
             while (fleet.size() < scale.instances()) {
-                double seconds = fleet.grow();
+                double seconds = fleet.grow(scale.classPath(plan));
                 if (fleet.size() == scale.instances()) note(notes, "the last instance starts in %.1f s", seconds);
             }
             note(
@@ -128,7 +140,7 @@ public final class Size implements Scenario {
                     database.text("select count(*) from pg_stat_activity where backend_type = 'client backend'"
                             + " and datname = current_database() and backend_start > '" + beforeInstances + "'"),
                     IdleCost.during(Math.min(IDLE_SECONDS, 7 * plan.seconds()), fleet, database));
-            var whole = rates(scale.name(), plan, load, database);
+            var whole = rates(scale.label(""), plan, load, database);
             note(
                     notes,
                     "at the end: %.0f MB of heap; %d samples have reported a silent database",
@@ -136,17 +148,20 @@ public final class Size implements Scenario {
                     fleet.sum(Figure.SILENCES));
             notes.add(whole.messages().settings());
             var noted = new Series(
-                    scale.name(), String.join("\n  ", notes), whole.messages().rounds());
+                    scale.label(""),
+                    String.join("\n  ", notes),
+                    whole.messages().rounds());
             rates.add(new Rates(noted, whole.orders()));
             return rates;
         }
     }
 
     /** The worst case for heap and pool: one instance alone, and each of its handlers has a message. */
-    private void startOnFullQueues(Scale scale, Fleet fleet, FleetLoad load, List<String> notes) throws Exception {
+    private void startOnFullQueues(Scale scale, BenchPlan plan, Fleet fleet, FleetLoad load, List<String> notes)
+            throws Exception {
         load.fill(BACKLOG_OF_A_QUEUE);
         int backlog = BACKLOG_OF_A_QUEUE * scale.queues();
-        double seconds = fleet.grow();
+        double seconds = fleet.grow(scale.classPath(plan));
         var heap = new LongAccumulator(Math::max, fleet.most(Figure.HEAP));
         load.await(Figure.MESSAGES, backlog, 1_000, () -> heap.accumulate(fleet.most(Figure.HEAP)));
         note(

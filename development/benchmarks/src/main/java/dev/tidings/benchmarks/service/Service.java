@@ -25,6 +25,7 @@ import org.springframework.util.ClassUtils;
  */
 public enum Service {
     MODULITH(SpringStack.Publishing.class),
+    NAMASTACK(WithNamastack.class),
     LISTENER(SpringStack.Subscribing.class),
     PUBLISHER(WithTidings.Publishing.class),
     SUBSCRIBER(WithTidings.Subscribing.class),
@@ -34,7 +35,10 @@ public enum Service {
     EXTERNALIZER(KafkaStack.Publishing.class),
     KAFKA_LISTENER(KafkaStack.Subscribing.class),
     KAFKA_PUBLISHER(WithTidingsOnKafka.Publishing.class),
-    KAFKA_SUBSCRIBER(WithTidingsOnKafka.Subscribing.class);
+    KAFKA_SUBSCRIBER(
+            WithTidingsOnKafka.IS_EARLIER
+                    ? WithTidingsOnKafka.SubscribingEarlier.class
+                    : WithTidingsOnKafka.Subscribing.class);
 
     /** The size of the batches of the second subscription of {@link #SUBSCRIBER}. */
     public static final int BATCH = 50;
@@ -64,8 +68,11 @@ public enum Service {
         properties.put("spring.modulith.events.jdbc.schema", "bench");
         properties.put("spring.modulith.events.jdbc.schema-initialization.enabled", false);
         properties.put("tidings.store.migrate", false);
+        var batchedQueue = main == WithTidingsOnKafka.SubscribingEarlier.class
+                ? WithTidingsOnKafka.EARLIER_BATCHED_QUEUE
+                : WithTidings.BATCHED_QUEUE;
         if (isSubscriber() || this == QUEUES)
-            properties.put("tidings.subscriptions[" + WithTidings.BATCHED_QUEUE + "].batched", String.valueOf(BATCH));
+            properties.put("tidings.subscriptions[" + batchedQueue + "].batched", String.valueOf(BATCH));
         // On a busy machine, the first turn may begin before the queues are declared.
         if (this == KAFKA_SUBSCRIBER) properties.put("spring.kafka.consumer.auto-offset-reset", "earliest");
         if (this == QUEUES) {
@@ -100,6 +107,8 @@ public enum Service {
                 "Spring Boot " + SpringBootVersion.getVersion() + ", Spring Modulith "
                         + Externalized.class.getPackage().getImplementationVersion()
                         + ", JDBC registry with only its primary key, each send awaits its confirm";
+            case NAMASTACK ->
+                "Namastack Outbox with JDBC and Modulith's externalizer for outboxes, each send awaits its confirm";
             case LISTENER ->
                 "@RabbitListener with @Transactional and a row against duplicates, an ack for "
                         + SpringStack.MESSAGES_PER_ACK + " messages";
@@ -121,6 +130,7 @@ public enum Service {
     private Map<String, String> settings() {
         var settings = new TreeMap<String, String>();
         if (this == MODULITH) settings.putAll(SpringStack.PUBLISHING);
+        if (this == NAMASTACK) settings.putAll(WithNamastack.SETTINGS);
         if (this == LISTENER) settings.putAll(SpringStack.SUBSCRIBING);
         if (this == REGISTRY) settings.putAll(WithModulith.SETTINGS);
         if (this == SCHEDULER) settings.putAll(WithScheduler.SETTINGS);
@@ -135,6 +145,7 @@ public enum Service {
     private PropertySource<?> libraries() {
         return switch (this) {
             case MODULITH -> AutoConfigurations.only(BOOT_AMQP, "org.springframework.modulith.");
+            case NAMASTACK -> AutoConfigurations.only(BOOT_AMQP, "io.namastack.");
             case LISTENER -> AutoConfigurations.only(BOOT_AMQP);
             case REGISTRY -> AutoConfigurations.only("org.springframework.modulith.");
             case SCHEDULER -> AutoConfigurations.only();

@@ -135,7 +135,7 @@ public final class SpringStack {
         }
 
         /** Waits on the sender's thread. Otherwise the thread that delivers confirms would delete every row. */
-        private static CompletableFuture<?> send(RabbitTemplate rabbit, Object event, RoutingTarget target) {
+        static CompletableFuture<?> send(RabbitTemplate rabbit, Object event, RoutingTarget target) {
             var sent = new CorrelationData(((Made) event).id().toString());
             rabbit.convertAndSend(target.getTarget(), target.getKey(), event, sent);
             try {

@@ -14,10 +14,23 @@ public final class WithTidingsOnKafka {
     public static final String TOPIC = "deposit.events";
     public static final String BATCHED_TOPIC = "payment.events";
 
+    /** An earlier release shares the node, so it has topics and groups of its own. */
+    public static final String EARLIER_TOPIC = "earlier.events";
+
+    public static final String EARLIER_BATCHED_TOPIC = "batches.events";
+    static final String EARLIER_BATCHED_QUEUE = "books.earlier.bulk.queue";
+    static final boolean IS_EARLIER = !System.getProperty("bench.schemas", "").isEmpty();
+
     private WithTidingsOnKafka() {}
 
     @EventType("payment.bulk")
     public record Bulk(@Subject UUID account, long dueAt, String filler) {}
+
+    @EventType("earlier.made")
+    public record Earlier(@Subject UUID account, long dueAt, String filler) {}
+
+    @EventType("batches.bulk")
+    public record EarlierBulk(@Subject UUID account, long dueAt, String filler) {}
 
     @EnableAutoConfiguration
     static class Publishing implements Deposits {
@@ -34,10 +47,29 @@ public final class WithTidingsOnKafka {
         @Transactional
         public void make(UUID account, long dueAt, Variant variant) {
             books.send(account);
-            publisher.publish(
-                    variant == Variant.BATCHED
-                            ? new Bulk(account, dueAt, WithTidings.FILLER)
-                            : new WithTidings.Made(account, dueAt, WithTidings.FILLER));
+            var filler = WithTidings.FILLER;
+            if (variant == Variant.BATCHED)
+                publisher.publish(
+                        IS_EARLIER ? new EarlierBulk(account, dueAt, filler) : new Bulk(account, dueAt, filler));
+            else
+                publisher.publish(
+                        IS_EARLIER
+                                ? new Earlier(account, dueAt, filler)
+                                : new WithTidings.Made(account, dueAt, filler));
+        }
+    }
+
+    @EnableAutoConfiguration
+    record SubscribingEarlier(Books books) {
+
+        @Subscribe(queue = "books.earlier.made.queue")
+        void on(Earlier deposit) {
+            books.receive(deposit.account(), deposit.dueAt());
+        }
+
+        @Subscribe(queue = EARLIER_BATCHED_QUEUE)
+        void on(EarlierBulk deposit) {
+            books.receive(deposit.account(), deposit.dueAt());
         }
     }
 

@@ -34,6 +34,7 @@ public enum Library {
     BARE("amqp-client"),
     SPRING_JSON("Spring AMQP"),
     MODULITH("Spring stack"),
+    NAMASTACK("Modulith with Namastack"),
     RABBIT_LISTENER("Spring stack"),
     STARTER_PUBLISHER("Tidings"),
     STARTER_SUBSCRIBER("Tidings"),
@@ -107,6 +108,7 @@ public enum Library {
             case BARE -> BareClient.at(place.broker());
             case SPRING_JSON -> new SpringAmqp(place.broker());
             case MODULITH -> new ServiceContender(Service.MODULITH, place);
+            case NAMASTACK -> new ServiceContender(Service.NAMASTACK, place);
             case RABBIT_LISTENER -> new ServiceContender(Service.LISTENER, place);
             case STARTER_PUBLISHER -> new ServiceContender(Service.PUBLISHER, place);
             case STARTER_SUBSCRIBER -> new ServiceContender(Service.SUBSCRIBER, place);

@@ -129,6 +129,11 @@ public final class WorkerProcess implements AutoCloseable {
         return measured;
     }
 
+    /** Ends the worker as {@code kill -9} does. */
+    public void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
     private void tell(String command) {
         try {
             commands.write(command + "\n");
@@ -150,6 +155,7 @@ public final class WorkerProcess implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (!process.isAlive()) return;
         commands.close();
         try {
             if (!process.waitFor(10, TimeUnit.SECONDS)) process.destroyForcibly();

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.concurrent.atomic.LongAdder;
 import javax.sql.DataSource;
+import org.postgresql.core.BaseConnection;
 
 /** Counts the statements that run on the connections of a pool, without the pool's own checks. Thread-safe. */
 final class CountedStatements {
@@ -26,10 +27,13 @@ final class CountedStatements {
             if (method.getName().equals("equals")) return self == arguments[0];
             if (method.getName().startsWith("execute")) count.increment();
             try {
-                var result = method.invoke(target, arguments);
+                var owner = method.getDeclaringClass();
+                var result = method.invoke(
+                        owner.isInstance(target) ? target : ((Connection) target).unwrap(owner), arguments);
                 var returned = method.getReturnType();
-                boolean leadsToStatements = returned == Connection.class || Statement.class.isAssignableFrom(returned);
-                return leadsToStatements ? counting(returned, result) : result;
+                // Behind an unknown wrapper, Tidings would send each commit alone and prove it with a query.
+                if (returned == Connection.class) return counting(BaseConnection.class, result);
+                return Statement.class.isAssignableFrom(returned) ? counting(returned, result) : result;
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }

@@ -1,32 +1,32 @@
 package dev.tidings.benchmarks.scenario.kafka;
 
-import dev.tidings.benchmarks.contender.Pace;
 import dev.tidings.benchmarks.contender.SharedTurn;
 import dev.tidings.benchmarks.report.Goal;
+import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
+import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
-import dev.tidings.benchmarks.scenario.Crew;
 import dev.tidings.benchmarks.scenario.DatabaseStage;
+import dev.tidings.benchmarks.scenario.Entrant;
 import dev.tidings.benchmarks.scenario.PairTurns;
-import dev.tidings.benchmarks.scenario.Rounds;
-import dev.tidings.benchmarks.scenario.Rounds.Competitor;
 import dev.tidings.benchmarks.scenario.Scenario;
 import dev.tidings.benchmarks.service.KafkaStack;
 import dev.tidings.benchmarks.service.Service;
+import dev.tidings.benchmarks.service.Variant;
 import dev.tidings.benchmarks.service.WithTidingsOnKafka;
 import dev.tidings.benchmarks.worker.Library;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /** The measurement of {@link CommitToEffect} on Kafka. */
-public final class KafkaEffect implements Scenario {
+public final class KafkaEffect implements Scenario.InSteps {
 
-    private static final String STACK = Library.EXTERNALIZER.label();
     private static final String TIDINGS = Library.KAFKA_PUBLISHER.label();
-    private static final List<Library> SPRING = List.of(Library.KAFKA_LISTENER, Library.EXTERNALIZER);
-    private static final List<Library> STARTER = List.of(Library.KAFKA_SUBSCRIBER, Library.KAFKA_PUBLISHER);
+    private static final String WAITING = ", senders wait";
+    private static final String NO_LINGER = ", linger.ms=0";
 
     @Override
     public String name() {
@@ -44,57 +44,59 @@ public final class KafkaEffect implements Scenario {
     }
 
     @Override
-    public List<ScenarioResult> run(BenchPlan plan) throws Exception {
+    public void run(BenchPlan plan, Consumer<ScenarioResult> results) throws Exception {
         try (var database = DatabaseStage.open(plan);
                 var stage = KafkaStage.open(
                         plan,
                         KafkaStack.PARTITIONS,
                         KafkaStack.TOPIC,
                         WithTidingsOnKafka.TOPIC,
-                        WithTidingsOnKafka.BATCHED_TOPIC);
-                var shared = SharedTurn.create()) {
-            var turns = new PairTurns(database, shared);
-            try (var spring = Crew.of(SPRING, database.place(stage.uri()));
-                    var tidings = Crew.of(STARTER, database.place(stage.uri()))) {
-                return measure(
-                        plan, pace -> at(pace, turns, spring, tidings), stage.settings() + ". " + database.settings());
+                        WithTidingsOnKafka.BATCHED_TOPIC,
+                        WithTidingsOnKafka.EARLIER_TOPIC,
+                        WithTidingsOnKafka.EARLIER_BATCHED_TOPIC);
+                var shared = SharedTurn.create();
+                var turns = new PairTurns(database, shared)) {
+            var spring = turns.start(Library.KAFKA_LISTENER, Library.EXTERNALIZER, stage.uri(), null);
+            var ours = new ArrayList<>(
+                    List.of(turns.start(Library.KAFKA_SUBSCRIBER, Library.KAFKA_PUBLISHER, stage.uri(), null)));
+            var release = plan.releaseWithAllTransports();
+            if (release != null)
+                ours.add(turns.start(Library.KAFKA_SUBSCRIBER, Library.KAFKA_PUBLISHER, stage.uri(), release));
+
+            var fastest = new ArrayList<>(
+                    List.of(turns.entrant(spring, "", Variant.USUAL), turns.entrant(spring, WAITING, Variant.WAITING)));
+            var steady = new ArrayList<>(List.of(
+                    turns.entrant(spring, NO_LINGER, Variant.NO_LINGER),
+                    turns.entrant(spring, WAITING + NO_LINGER, Variant.WAITING_NO_LINGER)));
+            for (var pair : ours) {
+                steady.add(turns.entrant(pair, "", Variant.USUAL));
+                fastest.add(steady.getLast());
+                fastest.add(turns.entrant(pair, ", batched(" + Service.BATCH + ")", Variant.BATCHED));
             }
+            var rates = Entrant.atTopRate(this, plan, fastest);
+            results.accept(ScenarioResult.ofRates(
+                    name(),
+                    description() + ". The load of commit-to-effect; the baseline is the faster Spring stack. "
+                            + stage.settings() + ". " + database.settings() + ".",
+                    CommitToEffect.fastestOther(rates),
+                    rates));
+            results.accept(turns.latencies(this, plan, steady, ours, KafkaEffect::quickestOther));
         }
     }
 
-    private List<ScenarioResult> measure(BenchPlan plan, Function<Pace, List<Competitor>> competitors, String servers)
-            throws Exception {
-        var rates = new Rounds(this, plan).of(competitors.apply(new Pace(plan.seconds(), 0)));
-        var best = rates.stream()
-                .filter(series -> series.contender().startsWith(STACK))
-                .max(Comparator.comparingDouble(CommitToEffect::medianRate))
-                .orElseThrow();
-        int half = Math.max(1, (int) (CommitToEffect.medianRate(best) / 2));
-        var tails = Rounds.allCounted(this, plan)
-                .of(competitors.apply(new Pace(plan.seconds() * CommitToEffect.LATENCY_SHARE, half)));
-        return List.of(
-                ScenarioResult.ofRates(
-                        name(),
-                        description() + ". The load of commit-to-effect; the baseline is the faster Spring stack. "
-                                + servers + ".",
-                        best.contender(),
-                        rates),
-                ScenarioResult.ofTails(name() + " latency", CommitToEffect.ofTails(half), best.contender(), tails));
+    private static String quickestOther(List<Series> latencies) {
+        return latencies.stream()
+                .filter(series -> !series.contender().startsWith(TIDINGS))
+                .min(Comparator.comparingLong(KafkaEffect::medianLatency))
+                .map(Series::contender)
+                .orElse("");
     }
 
-    private static List<Competitor> at(Pace pace, PairTurns turns, Crew spring, Crew tidings) {
-        var theirs = PairTurns.hop(spring).settings();
-        var ours = PairTurns.hop(tidings).settings();
-        return List.of(
-                new Competitor(STACK, theirs, () -> turns.take(spring, pace, false)),
-                new Competitor(
-                        STACK + ", senders wait",
-                        theirs + ", but each sender awaits its confirm and deletes its own row",
-                        () -> turns.take(spring, pace, true)),
-                new Competitor(TIDINGS, ours, () -> turns.take(tidings, pace, false)),
-                new Competitor(
-                        TIDINGS + ", batched(" + Service.BATCH + ")",
-                        ours + ", but batched=" + Service.BATCH,
-                        () -> turns.take(tidings, pace, true)));
+    private static long medianLatency(Series series) {
+        var medians = series.rounds().stream()
+                .mapToLong(Measurement::p50Nanos)
+                .sorted()
+                .toArray();
+        return medians[medians.length / 2];
     }
 }

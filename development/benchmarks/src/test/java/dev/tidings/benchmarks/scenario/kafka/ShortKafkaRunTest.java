@@ -24,6 +24,7 @@ class ShortKafkaRunTest {
             assertThat(messages(outcome)).hasSize(4).doesNotContain(0L);
         });
         assertThat(outcomes.getFirst().series().getFirst().settings()).contains("its Kafka module 2.");
+        assertThat(outcomes.getLast().baseline()).endsWith("linger.ms=0");
     }
 
     @Test
