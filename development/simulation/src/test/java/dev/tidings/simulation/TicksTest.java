@@ -319,7 +319,7 @@ class TicksTest {
         mishaps = new Mishaps() {
             @Override
             public void before(SimulatedProcess process, Call call) throws SQLException {
-                if (call.toString().equals("Outbox.add") && calls++ < 15) throw new SQLException("gone", "08006");
+                if (call.port().endsWith("Outbox") && calls++ < 15) throw new SQLException("gone", "08006");
             }
         };
         start("0 1 * * * *");
@@ -329,7 +329,7 @@ class TicksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Recurrences.replace", "Outbox.add", "Connection.commit"})
+    @ValueSource(strings = {"Recurrences.replace", "ReservingOutbox.reserve", "Connection.commit"})
     void a_tick_is_published_once_if_its_instance_dies_after(String step) {
         mishaps = new Mishaps() {
             @Override
