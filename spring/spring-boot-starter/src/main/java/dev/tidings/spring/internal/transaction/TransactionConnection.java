@@ -20,16 +20,28 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The connection that Spring hands out in a writing transaction. The owner hears what the application does with it. */
 public final class TransactionConnection extends TrackedConnection implements ConnectionProxy, LastWrites.Host {
 
     private static final long MOMENT = Duration.ofMillis(50).toNanos();
+
+    private static final ClassValue<Boolean> ACTS_BEFORE_COMMIT = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> listener) {
+            return ClassUtils.getMethod(listener, "beforeCommit", TransactionExecution.class)
+                            .getDeclaringClass()
+                    != TransactionExecutionListener.class;
+        }
+    };
 
     /** Protected, and Spring has no other way to put a wrapper into a transaction. */
     private static final Method SET_CONNECTION =
@@ -71,12 +83,12 @@ public final class TransactionConnection extends TrackedConnection implements Co
 
     /** JPA commits on its own connection. A subclass or another listener may do anything before the commit. */
     private static boolean commitsPlainly(TransactionManager manager) {
-        return (manager.getClass() == DataSourceTransactionManager.class
-                        || manager.getClass() == JdbcTransactionManager.class)
-                && ((DataSourceTransactionManager) manager)
-                                .getTransactionExecutionListeners()
-                                .size()
-                        == 1;
+        if (manager.getClass() != DataSourceTransactionManager.class
+                && manager.getClass() != JdbcTransactionManager.class) return false;
+        int acting = 0;
+        for (var each : ((DataSourceTransactionManager) manager).getTransactionExecutionListeners())
+            if (ACTS_BEFORE_COMMIT.get(each.getClass())) acting++;
+        return acting == 1;
     }
 
     /** Notes that Tidings commits right after its work. Returns null if the work has joined another transaction. */
