@@ -157,6 +157,10 @@ final class BrokerConsumer {
         notifyAll();
     }
 
+    synchronized boolean hasBacklog() {
+        return hasBacklog;
+    }
+
     synchronized boolean isLendable() {
         return hasTurn && request.session().hasShortWays() && isOpen() && !consumption.isClosed();
     }

@@ -40,7 +40,7 @@ final class BrokerWriter implements BackgroundTask.Pass, LocalDelivery {
     /** PostgreSQL sends at most 1 GB in a row, and may send bytes as hexadecimal text. */
     private static final int LARGEST_BODY = 256 << 20;
 
-    /** For publishes that their only consumer has got already. */
+    /** For publishes that their only consumer has got already, or that go behind its backlog. */
     private static final long GATHERS_NANOS = Duration.ofMillis(25).toNanos();
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);

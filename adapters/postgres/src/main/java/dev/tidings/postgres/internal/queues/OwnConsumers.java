@@ -45,7 +45,7 @@ final class OwnConsumers {
     /** A guess. The statement always matches the real bindings. */
     private static final class Route {
         private final Set<String> ownQueues = new HashSet<>();
-        private boolean needsRows = true;
+        private boolean hasOtherQueues = true;
     }
 
     /** A consumer's part of one statement. */
@@ -57,18 +57,21 @@ final class OwnConsumers {
         this.reader = reader;
     }
 
-    /** Hands the next publish to those who can have it. Returns whether another queue may wait for its statement. */
+    /** Hands the next publish to those who can have it. Returns whether a consumer may wait for its statement. */
     boolean offer(Publish publish) {
         var route = routeOf(publish.message());
+        boolean isUrgent = route.hasOtherQueues || route.ownQueues.isEmpty() || !publish.isFirstCopy();
         for (var queue : route.ownQueues) {
-            var consumer = gettingRows.contains(queue) ? null : consumerOf(queue);
-            if (consumer != null) consumer.awaitReader();
-            if (consumer == null || !hand(publish, consumer)) gettingRows.add(queue);
+            var consumer = consumerOf(queue);
+            if (consumer != null && !gettingRows.contains(queue) && hand(publish, consumer)) continue;
+            gettingRows.add(queue);
+            isUrgent |= consumer == null || !consumer.hasBacklog();
         }
-        return route.needsRows || !gettingRows.isEmpty();
+        return isUrgent;
     }
 
     private boolean hand(Publish publish, BrokerConsumer consumer) {
+        consumer.awaitReader(); // also for the take with the publish
         if (!publish.isFirstCopy() || consumer.isExclusive() || consumer.borrow() == 0) return false;
         try {
             var delivery = new HandedDelivery(consumer, publish);
@@ -107,13 +110,13 @@ final class OwnConsumers {
         var parts = partsFor(batch);
         try {
             var all = database.callOn(connection, open -> statements.publish(open, session, batch, parts.values()));
-            for (var each : batch)
-                routeOf(each.message()).needsRows = each.handed().isEmpty();
+            for (var each : batch) routeOf(each.message()).hasOtherQueues = false;
             for (var routed : all) {
                 var written = routed.written().stream()
                         .map(number -> batch.get(number - 1))
                         .toList();
-                for (var each : written) routeOf(each.message()).needsRows = true;
+                if (!parts.containsKey(routed.queue()))
+                    for (var each : written) routeOf(each.message()).hasOtherQueues = true;
                 if (routed.firstTaken() != null)
                     requireNonNull(parts.get(routed.queue())).consumer().deliver(routed.firstTaken(), written);
             }

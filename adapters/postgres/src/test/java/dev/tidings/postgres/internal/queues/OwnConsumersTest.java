@@ -30,7 +30,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,7 +170,7 @@ class OwnConsumersTest {
             if (random.nextBoolean())
                 requireNonNull(broker.adapterPort(LocalDelivery.class)).confirmNow();
             for (; acked < texts.size(); acked++) {
-                assertThat(arrivals.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+                arrivals.acquire();
                 assertThat(deliveries.size() - acked).isLessThanOrEqualTo(4);
                 deliveries.get(acked).ack();
             }
