@@ -100,7 +100,7 @@ public final class Relay {
         this.leases = new Leases(parts.lanes(), owner, settings, environment);
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting());
-        this.reserved = new ReservedRows(outbox, broker);
+        this.reserved = new ReservedRows(outbox, broker, environment);
         this.sender = outbox instanceof ReservingOutbox reserving
                 ? new Sender(reserving, broker, this::wake, settings, environment)
                 : null;
@@ -227,7 +227,8 @@ public final class Relay {
             unread.skipIfIdle(poll, environment.nanoTime());
             boolean published = pass(unread.begin(environment.nanoTime()));
             long now = environment.nanoTime();
-            var sleep = unread.end(published, expectsMore(), now, Math.min(untilDue(now), reserved.takeNextLook()));
+            var sleep = unread.end(published, expectsMore(), now, untilDue(now));
+            sleep = Collections.min(List.of(sleep, reserved.lookAgain(unread)));
             if (published) return Duration.ZERO;
             return batch == null ? sleep : Collections.min(List.of(sleep, batch.untilEnd()));
         }
@@ -268,7 +269,8 @@ public final class Relay {
     }
 
     private boolean expectsMore() {
-        return leases.cursors().stream().anyMatch(LaneCursor::expectsMore);
+        return leases.cursors().stream()
+                .anyMatch(reserved.explainGaps() ? LaneCursor::searchesRange : LaneCursor::expectsMore);
     }
 
     private void leave() {
@@ -327,7 +329,7 @@ public final class Relay {
             batch.add(rows);
         }
         boolean published = !rows.isEmpty() && settleUnlessGrowing();
-        if (!expectsMore()) unread.finished(claim);
+        if (!expectsMore()) unread.finished(claim, rows);
         return published;
     }
 

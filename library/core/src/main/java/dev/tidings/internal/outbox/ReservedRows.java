@@ -5,6 +5,7 @@ import dev.tidings.internal.outbox.ReservingOutbox.State;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.LocalDelivery;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxRecord;
 import java.sql.SQLException;
@@ -23,9 +24,13 @@ final class ReservedRows {
 
     private final @Nullable ReservingOutbox outbox;
     private final boolean deliversLocally;
+    private final Environment environment;
     private long untilNextLook = Long.MAX_VALUE;
+    private long lanesWithFollowers;
+    private @Nullable Long sawSenderAt;
 
-    ReservedRows(Outbox outbox, Broker broker) {
+    ReservedRows(Outbox outbox, Broker broker, Environment environment) {
+        this.environment = environment;
         this.outbox = outbox instanceof ReservingOutbox reserving ? reserving : null;
         this.deliversLocally = broker.adapterPort(LocalDelivery.class) != null;
     }
@@ -53,9 +58,8 @@ final class ReservedRows {
             if (!row.held() && (isOfSender || waiting.contains(line))) {
                 waiting.add(line);
                 postpone.accept(row);
-                if (!isOfSender)
-                    untilNextLook =
-                            Math.min(untilNextLook, SOONEST_NANOS + row.age().toNanos() / 2);
+                if (isOfSender) sawSenderAt = environment.nanoTime();
+                else follows(row);
             } else {
                 leaving.add(deliversLocally && known != null && known.state() == State.EXPIRED ? repeated(row) : row);
             }
@@ -68,10 +72,22 @@ final class ReservedRows {
         return new OutboxRecord(row.lane(), row.id(), marked, row.behind(), row.held(), row.attempts(), row.age());
     }
 
-    /** Returns the nanoseconds after which the followers of this pass may be free. No signal announces that. */
-    long takeNextLook() {
-        long until = untilNextLook;
+    private void follows(OutboxRecord row) {
+        lanesWithFollowers |= UnreadLanes.of(row.lane());
+        untilNextLook = Math.min(untilNextLook, SOONEST_NANOS + row.age().toNanos() / 2);
+    }
+
+    /** Lets the next pass look whether the followers are free, which no signal announces. Returns the time until then. */
+    Duration lookAgain(UnreadLanes unread) {
+        var until = Duration.ofNanos(untilNextLook);
+        unread.add(lanesWithFollowers);
+        lanesWithFollowers = 0;
         untilNextLook = Long.MAX_VALUE;
         return until;
+    }
+
+    /** Returns whether gaps in the lanes are probably rows that senders have deleted, and worth no quick poll. */
+    boolean explainGaps() {
+        return sawSenderAt != null && environment.nanoTime() - sawSenderAt < ReservingOutbox.LASTS.toNanos();
     }
 }

@@ -65,14 +65,12 @@ final class UnreadLanes {
         return readsAll ? ALL : announced;
     }
 
-    /** Notes that the rows of a claim have been dealt with. */
-    void finished(OutboxRecords.Claim claim) {
+    /** Notes that the rows of a claim have been dealt with. The leaving ones are those that no sender holds up. */
+    void finished(OutboxRecords.Claim claim, List<OutboxRecord> leaving) {
         long bytes = 0;
         long expected = announced | committed.get();
-        for (var row : claim.rows()) {
-            if (mayHaveFollowers(row, expected)) return;
-            bytes += row.pending().message().body().length;
-        }
+        for (var row : leaving) if (mayHaveFollowers(row, expected)) return;
+        for (var row : claim.rows()) bytes += row.pending().message().body().length;
         boolean hadRoom = 2L * claim.rows().size() < settings.batch() && 2 * bytes < settings.batchBytes();
         mayHaveLeftRows = !claim.complete() || !hadRoom;
     }

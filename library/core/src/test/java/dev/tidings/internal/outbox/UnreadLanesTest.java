@@ -58,7 +58,8 @@ class UnreadLanesTest {
             if (isAnnounced) unread.add(UnreadLanes.of(3));
             unread.addAll();
             unread.begin(1);
-            unread.finished(claim(List.of(row(3, false, 1))));
+            var claim = claim(List.of(row(3, false, 1)));
+            unread.finished(claim, claim.rows());
 
             assertThat(unread.end(true, false, 1, Long.MAX_VALUE).toMillis())
                     .isIn(isAnnounced ? List.of(80L, 100L) : List.of(20L));
@@ -93,7 +94,7 @@ class UnreadLanesTest {
     }
 
     private void finish(long now, Claim claim) {
-        unread.finished(claim);
+        unread.finished(claim, claim.rows());
         unread.end(!claim.rows().isEmpty(), false, now, Long.MAX_VALUE);
     }
 

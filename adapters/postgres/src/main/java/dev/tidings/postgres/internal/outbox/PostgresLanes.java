@@ -1,16 +1,22 @@
 package dev.tidings.postgres.internal.outbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.postgres.internal.jdbc.KnownServers;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
+import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Leases on lanes, by the database's clock. */
 public final class PostgresLanes implements Lanes {
@@ -32,6 +38,7 @@ public final class PostgresLanes implements Lanes {
              where owner = ? and expires_at > clock_timestamp()
             returning lane, epoch)
         select alive.others + 1 as owners, alive.shares, alive.has_old_relay, held.lane, held.epoch,
+               {server} as server, pg_postmaster_start_time() as started_at,
                exists (select from {schema}.outbox_lane l
                         where l.lane = 0 and l.owner <> me.owner and l.expires_at > clock_timestamp()) as stands_by
           from me
@@ -70,11 +77,14 @@ public final class PostgresLanes implements Lanes {
     private final String take;
     private final String release;
     private final String leave;
-    private volatile boolean allowsReservations;
+    private volatile @Nullable Server reservingOn;
+
+    /** An insert compares only the start, because the id is expensive to compute. */
+    record Server(long id, Instant startedAt) {}
 
     public PostgresLanes(Database database, Schema schema) {
         this.database = database;
-        this.renew = schema.in(RENEW);
+        this.renew = schema.in(KnownServers.in(RENEW));
         this.take = schema.in(TAKE);
         this.release = schema.in(RELEASE);
         this.leave = schema.in(LEAVE);
@@ -99,9 +109,10 @@ public final class PostgresLanes implements Lanes {
         });
     }
 
-    /** Returns whether the last renewal has found only relays that leave reserved rows alone. */
-    boolean allowsReservations() {
-        return allowsReservations;
+    /** Returns the server of the last renewal. Null if that has found a relay that would send reserved rows too. */
+    @Nullable
+    Server reservingOn() {
+        return reservingOn;
     }
 
     private Share share(PreparedStatement statement) throws SQLException {
@@ -111,7 +122,10 @@ public final class PostgresLanes implements Lanes {
         try (var rows = statement.executeQuery()) {
             while (rows.next()) {
                 owners = rows.getInt("owners");
-                allowsReservations = !rows.getBoolean("has_old_relay");
+                if (rows.isFirst())
+                    reservingOn = rows.getBoolean("has_old_relay")
+                            ? null
+                            : new Server(rows.getLong("server"), requireNonNull(SqlTimes.instant(rows, "started_at")));
                 if (rows.getBoolean("shares")) share = Math.ceilDiv(Lane.COUNT, owners);
                 else share = rows.getBoolean("stands_by") ? 0 : Lane.COUNT;
                 int lane = rows.getInt("lane");

@@ -9,7 +9,6 @@ import dev.tidings.internal.outbox.Reservation;
 import dev.tidings.internal.outbox.ReservingOutbox;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
-import dev.tidings.postgres.internal.jdbc.KnownServers;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.Sequences;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
@@ -49,7 +48,8 @@ public final class PostgresOutbox implements ReservingOutbox {
                 content_type, correlation_id, traceparent, tracestate, body, ticket, reserved_until)
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
                 ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
-                case when ? or {schema}.outbox_is_next({server}, ?, ?::regclass, ?, ?, ?)
+                case when ? or {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end,
+                                                       ?, ?::regclass, ?, ?, ?)
                      then clock_timestamp() + interval '%d ms' end)
         returning case when reserved_until is not null then id end""".formatted(LASTS.toMillis());
 
@@ -67,7 +67,7 @@ public final class PostgresOutbox implements ReservingOutbox {
         this.lanes = lanes;
         this.checked = checked;
         this.insert = schema.in(INSERT);
-        this.reserve = schema.in(KnownServers.in(RESERVE));
+        this.reserve = schema.in(RESERVE);
         this.find = schema.in("select * from {schema}.outbox_find(?, ?)");
         this.settle = schema.in("select {schema}.outbox_settle(?, ?, ?, ?, ?, ?)");
         for (int lane = 0; lane < Lane.COUNT; lane++) sequences[lane] = schema.in("{schema}.outbox_id_") + lane;
@@ -83,7 +83,8 @@ public final class PostgresOutbox implements ReservingOutbox {
 
     @Override
     public void reserve(Connection transaction, List<Reservation> messages) throws SQLException {
-        if (!lanes.allowsReservations()) {
+        var server = lanes.reservingOn();
+        if (server == null) {
             add(transaction, messages.stream().map(Reservation::message).toList());
             return;
         }
@@ -91,7 +92,7 @@ public final class PostgresOutbox implements ReservingOutbox {
         for (var each : messages)
             writes.add(new Write(
                     reserve,
-                    (statement, before) -> bind(statement, before, each),
+                    (statement, before) -> bind(statement, before, each, server),
                     failureOf(each.message()),
                     new Write.Answer(each::grant, each::committed)));
         insert(transaction, writes);
@@ -143,12 +144,15 @@ public final class PostgresOutbox implements ReservingOutbox {
         });
     }
 
-    private int bind(PreparedStatement statement, int before, Reservation wanted) throws SQLException {
+    private int bind(PreparedStatement statement, int before, Reservation wanted, PostgresLanes.Server server)
+            throws SQLException {
         var pending = wanted.message();
         int lane = Reservation.lane(pending);
         int i = bind(statement, before, pending);
         statement.setLong(++i, wanted.ticket());
         statement.setBoolean(++i, pending.subject() == null);
+        SqlTimes.setTime(statement, ++i, server.startedAt());
+        statement.setLong(++i, server.id());
         statement.setShort(++i, (short) lane);
         statement.setString(++i, sequences[lane]);
         statement.setString(++i, pending.subject());

@@ -8,7 +8,9 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.TroubledBroker;
 import dev.tidings.postgres.fixtures.World;
+import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +22,11 @@ class StandByTest {
 
     @RegisterExtension
     final World world = new World();
+
+    @BeforeEach
+    void useRelays() throws SQLException {
+        world.refuseReservations();
+    }
 
     @Test
     void a_relay_that_stands_by_wakes_the_active_one_and_takes_over_at_its_first_commit_without_it() {

@@ -9,9 +9,11 @@ import dev.tidings.postgres.fixtures.Gate;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.TroubledBroker;
 import dev.tidings.postgres.fixtures.World;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +22,11 @@ class FencingTest {
 
     @RegisterExtension
     final World world = new World();
+
+    @BeforeEach
+    void useRelays() throws SQLException {
+        world.refuseReservations();
+    }
 
     @Test
     void h11_h12_a_relay_without_its_lease_changes_nothing() throws Exception {

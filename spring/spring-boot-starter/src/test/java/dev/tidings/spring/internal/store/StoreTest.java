@@ -104,7 +104,7 @@ class StoreTest {
         });
     }
 
-    /** Another instance owns the lanes, so the commit must notify it. A message found by polling sends no signal. */
+    /** Another instance owns the lanes, and is of an earlier release, so the commit must notify it. A message found by polling sends no signal. */
     @Test
     void a_commit_wakes_the_relay_at_once() {
         application().withBean(Service.class).run(context -> {
@@ -112,6 +112,7 @@ class StoreTest {
             await().until(StoreTest::allLanesAreOwned);
             database.run("update tidings.outbox_lane set owner = 'another', epoch = epoch + 1,"
                     + " expires_at = now() + interval '1 hour'");
+            database.run("insert into tidings.outbox_relay (owner, expires_at) values ('another', 'infinity')");
             try (var connection = database.another().getConnection();
                     var statement = connection.createStatement()) {
                 statement.execute("listen tidings_outbox");
@@ -123,6 +124,7 @@ class StoreTest {
                 });
             } finally {
                 database.run("truncate tidings.outbox");
+                database.run("delete from tidings.outbox_relay where owner = 'another'");
                 database.run("update tidings.outbox_lane set expires_at = now()");
             }
         });
