@@ -11,8 +11,10 @@ import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
@@ -34,6 +36,9 @@ public final class Publishing {
 
     private final Cluster cluster;
     private final Registry registry;
+    private final Map<String, Placing> known = new ConcurrentHashMap<>(); // to all instances, by the topic's id
+
+    private record Placing(int partitions, @Nullable String keyType) {}
 
     public Publishing(Cluster cluster) {
         this.cluster = cluster;
@@ -54,17 +59,29 @@ public final class Publishing {
             if (mustRoute && !message.exchange().isEmpty() && !holds(() -> registry.routes(name, message.routingKey())))
                 return unroutable(message);
             if (!holds(() -> registry.partitionsOf(topic) > 0)) registry.addTopics(List.of(topic));
-            return send(Records.outgoing(
-                    message,
-                    key,
-                    name,
-                    registry.partitionsOf(topic),
-                    cluster.keyTypes().of(topic)));
+            var placing =
+                    new Placing(registry.partitionsOf(topic), cluster.keyTypes().of(topic));
+            if (!placing.equals(known.get(topic.id()))) {
+                awaitOtherInstances(topic);
+                known.put(topic.id(), placing);
+            }
+            return send(Records.outgoing(message, key, name, placing.partitions(), placing.keyType()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return completedFuture(new PublishOutcome.NotSent("interrupted"));
         } catch (KafkaException | IllegalStateException e) {
             return completedFuture(notSent(e));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return completedFuture(new PublishOutcome.Refused(Calls.reasonOf(e)));
         }
+    }
+
+    /** No key may move while another instance can still send its next message to the former partition. */
+    private void awaitOtherInstances(Topic topic) throws InterruptedException {
+        long changedAt = cluster.keyTypes().changedAt(topic);
+        for (long grownAt : cluster.growth().formerSizes(topic).values()) changedAt = Math.max(changedAt, grownAt);
+        long spreads = Supervisor.readsRegistryWithin(cluster).toMillis();
+        Thread.sleep(Math.clamp(changedAt + spreads - System.currentTimeMillis(), 0, spreads));
     }
 
     /** Most queues never get a message straight to them, so their topics wait for the first one. */

@@ -72,6 +72,10 @@ public final class Supervisor {
         this.task = Calls.loop("tidings-kafka", this::pass);
     }
 
+    static Duration readsRegistryWithin(Cluster cluster) {
+        return (cluster.registryLog().isShared() ? BEAT : FULL_LOOK).plusSeconds(2);
+    }
+
     public BackgroundTask task() {
         return task;
     }

@@ -120,6 +120,21 @@ class MovedKeysTest {
     }
 
     @Test
+    void instances_that_notice_a_growth_one_after_the_other_keep_the_order() {
+        sendForeign(0, 1);
+        var first = start();
+        var second = start();
+        publish(second, 1, 2);
+        BrokerSteps.declared(second, Topology.empty());
+        growTo(3);
+        BrokerSteps.declared(first, Topology.empty());
+
+        for (int round = 2; round < 6; round++) publish(round % 2 == 0 ? first : second, round, round + 1);
+
+        assertHandledInOrder(6);
+    }
+
+    @Test
     void a_backlog_stays_in_order_across_two_growths() {
         sendForeign(0, 1);
         publish(start(), 1, 5);
