@@ -12,8 +12,8 @@ alter table outbox_relay add column knows_reservations boolean not null default 
 -- Returns whether a new row may be sent from memory: all waiting rows of its subject must be earlier ones of the same
 -- sender. A row without a subject leads the followers that name its id.
 --
--- It reads the lane from its floor, and says no if that is too far, or if an older snapshot could hide a row. A floor
--- counts only on the server and with the sequence for which it was stored.
+-- It reads the lane from its floor, and says no if that is too far, or if its snapshot or its role could hide a row. A
+-- floor counts only on the server and with the sequence for which it was stored.
 create function outbox_is_next(server bigint, of_lane smallint, counter regclass, of_subject text, first_ticket bigint,
                                own_ticket bigint) returns boolean
     language plpgsql volatile set search_path from current set plan_cache_mode = force_generic_plan
@@ -21,7 +21,8 @@ create function outbox_is_next(server bigint, of_lane smallint, counter regclass
 declare
     floor_id bigint;
 begin
-    if current_setting('transaction_isolation') not like 'read %' then
+    if current_setting('transaction_isolation') not like 'read %' or not has_table_privilege('outbox'::regclass, 'select')
+       or not has_table_privilege('outbox_floor'::regclass, 'select') then
         return false;
     end if;
     select case when f.origin = concat_ws(' ', server, pg_relation_filenode('outbox'), pg_relation_filenode(counter))

@@ -3,7 +3,6 @@ package dev.tidings.postgres.internal.outbox;
 import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.lanes;
 import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.longs;
 
-import dev.tidings.CircuitBreaker.State;
 import dev.tidings.Correlation;
 import dev.tidings.internal.outbox.Reservation;
 import dev.tidings.internal.outbox.ReservingOutbox;
@@ -41,17 +40,17 @@ public final class PostgresOutbox implements ReservingOutbox {
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
                 ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
-    /** As {@link #INSERT}. A message without a subject follows no other. */
+    /** As {@link #INSERT}. A message without a subject follows no other. Returning a column would need a further right. */
     private static final String RESERVE = """
+        with verdict as (
+            select ? or {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end, ?, ?::regclass, ?, ?, ?))
         insert into {schema}.outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
                 content_type, correlation_id, traceparent, tracestate, body, ticket, reserved_until)
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
                 ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
-                case when ? or {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end,
-                                                       ?, ?::regclass, ?, ?, ?)
-                     then clock_timestamp() + interval '%d ms' end)
-        returning case when reserved_until is not null then id end""".formatted(LASTS.toMillis());
+                case when (table verdict) then clock_timestamp() + interval '%d ms' end)
+        returning case when (table verdict) then currval(?::regclass) end""".formatted(LASTS.toMillis());
 
     private final Database database;
     private final PostgresLanes lanes;
@@ -148,8 +147,7 @@ public final class PostgresOutbox implements ReservingOutbox {
             throws SQLException {
         var pending = wanted.message();
         int lane = Reservation.lane(pending);
-        int i = bind(statement, before, pending);
-        statement.setLong(++i, wanted.ticket());
+        int i = before;
         statement.setBoolean(++i, pending.subject() == null);
         SqlTimes.setTime(statement, ++i, server.startedAt());
         statement.setLong(++i, server.id());
@@ -158,6 +156,9 @@ public final class PostgresOutbox implements ReservingOutbox {
         statement.setString(++i, pending.subject());
         statement.setLong(++i, wanted.firstTicket());
         statement.setLong(++i, wanted.ticket());
+        i = bind(statement, i, pending);
+        statement.setLong(++i, wanted.ticket());
+        statement.setString(++i, sequences[lane]);
         return i;
     }
 

@@ -94,6 +94,13 @@ class ReservationsTest {
     }
 
     @Test
+    void a_role_that_may_only_insert_leaves_its_row_to_the_relay() throws SQLException {
+        world.execute("revoke select on {schema}.outbox, {schema}.outbox_floor from current_user");
+
+        assertThat(reserve("chair", 1, 1).isGranted()).isFalse();
+    }
+
+    @Test
     void nobody_reserves_while_a_relay_of_an_earlier_release_runs() throws SQLException {
         world.execute("insert into {schema}.outbox_relay (owner, expires_at) values ('old', 'infinity')");
         renew();
