@@ -2,7 +2,10 @@ package dev.tidings;
 
 import java.time.Duration;
 
-/** Settings of the relay, which publishes the messages of the outbox. Immutable: each setter returns new settings. */
+/**
+ * Settings of the relay, which publishes the messages that their committer has left in the outbox. A committer also keeps
+ * at most one batch in memory. Immutable: each setter returns new settings.
+ */
 public final class RelaySettings {
 
     /** All settings with their defaults. */

@@ -61,7 +61,8 @@ final class SchemaCommand implements Runnable {
     private String script() {
         if (!broker) return Migrations.script(schema, after);
         if (after < 0 || after > 1)
-            throw new ParameterException(spec.commandLine(), "With --broker, --after must be 0 or 1.");
+            throw new ParameterException(
+                    spec.commandLine(), "The queues have their own numbers. To update them, use --after 1.");
         boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--schema");
         var queues = new Schema(isNamed ? schema : PostgresBroker.DEFAULT_SCHEMA);
         return "begin;\n" + (after == 0 ? BrokerTables.script(queues) : BrokerTables.updateScript(queues))

@@ -80,7 +80,7 @@ class SchemaCommandTest {
         assertThat(Operator.withoutEnvironment()
                         .run("schema", "--broker", "--after", "1")
                         .out())
-                .contains("create function tidings_broker.publish_and_take")
+                .contains("create or replace function tidings_broker.publish_and_take")
                 .doesNotContain("create table");
     }
 }

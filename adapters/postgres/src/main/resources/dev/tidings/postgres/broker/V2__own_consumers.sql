@@ -5,7 +5,7 @@
 -- room for all, if it is its turn, and if nothing waits. Their ids then count up from "first_taken".
 --
 -- It only tries the lock for consuming, which others take before that for publishing.
-create function {schema}.publish_and_take(of_session uuid, exchanges text[], keys text[], all_properties text[], bodies bytea[],
+create or replace function {schema}.publish_and_take(of_session uuid, exchanges text[], keys text[], all_properties text[], bodies bytea[],
                                           queues bigint[], consumers uuid[], handed text[], rooms int[])
     returns table (target bigint, numbers int[], is_remote boolean, written int[], first_taken bigint) language plpgsql
     set search_path = {schema}, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off
@@ -32,7 +32,7 @@ begin
     loop
         own := array_position(queues, target);
         written := numbers;
-        is_remote := false;
+        is_remote := exists (select from consumer c where c.queue = target and c.session <> of_session);
         first_taken := null;
         if handed[own] <> '{}' then
             written := array(select unnest(numbers) except select unnest(handed[own]::int[]) order by 1);
@@ -53,9 +53,7 @@ begin
                    and (select true from returned r where r.queue = target limit 1) is null
                 returning last + 1 into first_taken;
             end if;
-            if first_taken is null then
-                is_remote := exists (select from consumer c where c.queue = target and c.session <> of_session);
-            else
+            if first_taken is not null then
                 insert into taken select consumers[own], generate_series(first_taken, last + cardinality(written));
             end if;
         end if;
@@ -67,7 +65,7 @@ end $$;
 -- consumer is gone. Returns the first of their ids, or null if the queue is gone.
 --
 -- The ids are negative, so they lie below both marks. Each transaction has 1,024 of its own.
-create function {schema}.keep_handed(of_queue bigint, of_consumer uuid, exchanges text[], keys text[], all_properties text[],
+create or replace function {schema}.keep_handed(of_queue bigint, of_consumer uuid, exchanges text[], keys text[], all_properties text[],
                                      bodies bytea[]) returns bigint language plpgsql
     set search_path = {schema}, pg_temp set enable_seqscan = off set enable_bitmapscan = off set jit = off
     set plan_cache_mode = force_generic_plan as $$

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One of the parts of an outbox that instances divide among themselves. Messages with the same subject are in the same
- * lane, and a lane has one relay at a time, so they leave in order.
+ * lane, and a lane has one relay at a time.
  */
 public final class Lane {
 

@@ -29,8 +29,8 @@ final class BrokerConsumer {
     /** How long work may wait for more. Deleting many rows costs little more than deleting one. */
     static final Duration LINGER = Duration.ofMillis(20);
 
-    private static final long AWAITS_READER_NANOS = Duration.ofMillis(10).toNanos();
-    private static final long BETWEEN_AWAITS_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long LONGEST_AWAIT_NANOS = Duration.ofMillis(25).toNanos();
+    private static final int PAUSES_PER_AWAIT = 20;
 
     /** @param bindings null unless the queue is temporary */
     record Request(
@@ -57,12 +57,14 @@ final class BrokerConsumer {
     private final List<Long> requeues = new ArrayList<>();
     private long firstAckAt;
     private int unsettled;
+    private int unsettledFromMemory;
     private boolean expectsMessages = true;
     private boolean hasTurn; // once it has, it keeps it
     private boolean hasBacklog;
     private boolean isTaking;
     private boolean isLent;
-    private long awaitedAt = System.nanoTime() - BETWEEN_AWAITS_NANOS;
+    private boolean isShared = true;
+    private long mayAwaitAt = System.nanoTime();
 
     BrokerConsumer(BrokerConsumption consumption, Request request, long queue, Runnable changed) {
         this.consumption = consumption;
@@ -157,34 +159,51 @@ final class BrokerConsumer {
         notifyAll();
     }
 
-    synchronized boolean hasBacklog() {
-        return hasBacklog;
+    /** Sets whether other instances consume the queue. */
+    synchronized void setShared(boolean isShared) {
+        this.isShared = isShared;
+    }
+
+    /** Returns whether a new row would wait anyway. */
+    synchronized boolean isBehind() {
+        return hasBacklog && (!isShared || isExclusive());
     }
 
     synchronized boolean isLendable() {
         return hasTurn && request.session().hasShortWays() && isOpen() && !consumption.isClosed();
     }
 
-    /** Now and then lets the reader finish. Under a steady load, each row would otherwise force the next message into one. */
-    synchronized void awaitReader() {
-        long now = System.nanoTime();
-        if (!isCatchingUp() || now - awaitedAt < BETWEEN_AWAITS_NANOS) return;
-        awaitedAt = now;
+    /**
+     * Now and then lets the earlier rows pass. Under a steady load, each would otherwise force the next message onto its way.
+     *
+     * @param untilSettled false to wait only for their delivery
+     */
+    synchronized void awaitRows(boolean untilSettled) {
+        long began = System.nanoTime();
+        if (began - mayAwaitAt < 0 || !isCatchingUp(untilSettled)) return;
         try {
-            while (isCatchingUp() && System.nanoTime() - now < AWAITS_READER_NANOS)
-                TimeUnit.NANOSECONDS.timedWait(this, now + AWAITS_READER_NANOS - System.nanoTime());
+            while (isCatchingUp(untilSettled) && System.nanoTime() - began < LONGEST_AWAIT_NANOS)
+                TimeUnit.NANOSECONDS.timedWait(this, began + LONGEST_AWAIT_NANOS - System.nanoTime());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        mayAwaitAt = began + PAUSES_PER_AWAIT * Math.min(System.nanoTime() - began, LONGEST_AWAIT_NANOS);
     }
 
-    private boolean isCatchingUp() {
-        return !hasBacklog && (isTaking || hasUrgentWork());
+    private boolean isCatchingUp(boolean untilSettled) {
+        return !hasBacklog && (isTaking || hasUrgentWork() || (untilSettled && hasUnsettledRows()));
+    }
+
+    /** A delivery from memory may get a lower id than these, and would then come again before them. */
+    synchronized boolean hasUnsettledRows() {
+        return unsettled > unsettledFromMemory;
     }
 
     /** Returns the room for deliveries, and keeps the reader from taking until {@link #endLoan}. 0 if rows may wait. */
     synchronized int borrow() {
-        int room = expectsMessages || isTaking ? 0 : consumption.prefetch() - unsettled;
+        // Half of the prefetch waits for a thread, which another instance may have.
+        int most = isShared && !isExclusive() ? Math.ceilDiv(consumption.prefetch(), 2) : consumption.prefetch();
+        int room = expectsMessages || isTaking ? 0 : Math.max(0, most - unsettled);
         isLent = room > 0;
         return room;
     }
@@ -198,6 +217,7 @@ final class BrokerConsumer {
     void hand(Delivery delivery) {
         synchronized (this) {
             unsettled++;
+            if (delivery instanceof HandedDelivery) unsettledFromMemory++;
         }
         deliver(delivery);
     }
@@ -226,18 +246,25 @@ final class BrokerConsumer {
         }
     }
 
+    synchronized void settleKept(long id, boolean isDone) {
+        unsettledFromMemory--;
+        settle(id, isDone);
+    }
+
     synchronized void settleWithoutRow() {
+        unsettledFromMemory--;
         unsettled--;
         if (expectsMessages || isFinished()) changed.run();
     }
 
-    synchronized void settle(long id, boolean isDone) {
+    private synchronized void settle(long id, boolean isDone) {
         if (!isOpen()) return;
         boolean hadWork = hasWork();
         boolean wasUrgent = hasUrgentWork();
         if (acks.isEmpty()) firstAckAt = System.nanoTime();
         (isDone ? acks : requeues).add(id);
         unsettled--;
+        if (!hasUnsettledRows()) notifyAll();
         if (!isDone) expectsMessages = true;
         if (!hadWork || wasUrgent != hasUrgentWork()) changed.run();
     }

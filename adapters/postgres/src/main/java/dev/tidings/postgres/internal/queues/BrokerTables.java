@@ -100,7 +100,7 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
                 ? "run the output of: ./tidings schema --broker --schema {schema} --after 1"
                 : "grant this user execute on all functions in schema {schema}";
         log.warn(
-                "messages to this instance's own queues take a slower way. Let the queues' owner {}",
+                "messages to this instance's own queues take a slower way. Before the next start, let the queues' owner {}",
                 schema.in(remedy));
         return false;
     }

@@ -188,10 +188,12 @@ final class BrokerWriter implements BackgroundTask.Pass, LocalDelivery {
             else for (var each : batch) each.routing().complete(new Refused(BrokerState.reasonOf(e)));
             return;
         }
-        var untaken = queuesOf(routes.stream().filter(each -> !each.written().isEmpty() && each.firstTaken() == null));
-        if (!untaken.isEmpty()) reader.expect(untaken);
+        var untaken = routes.stream()
+                .filter(each -> !each.written().isEmpty() && each.firstTaken() == null)
+                .toList();
+        if (!untaken.isEmpty()) reader.expect(queuesOf(untaken.stream()));
         settle(batch, routes);
-        var remote = queuesOf(routes.stream().filter(Routed::isRemote));
+        var remote = queuesOf(untaken.stream().filter(Routed::isRemote));
         if (!remote.isEmpty()) database.callOn(connection, open -> statements.notifyOthers(open, session, remote));
     }
 

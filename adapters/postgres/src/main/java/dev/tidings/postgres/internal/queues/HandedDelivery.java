@@ -105,7 +105,7 @@ final class HandedDelivery implements Delivery {
     private void enter(Stage next) {
         stage = next;
         if (isAck == null) return;
-        if (next == Stage.STORED) consumer.settle(id, isAck);
+        if (next == Stage.STORED) consumer.settleKept(id, isAck);
         if (next == Stage.WITHOUT_ROW) consumer.settleWithoutRow();
     }
 }

@@ -41,6 +41,7 @@ final class OwnConsumers {
     private final Set<String> gettingRows = new HashSet<>(); // the queues for which the next statement writes
     private final Deque<HandedDelivery> inMemory = new ConcurrentLinkedDeque<>();
     private Topology topology = Topology.empty();
+    private @Nullable BrokerSession learntIn;
 
     /** A guess. The statement always matches the real bindings. */
     private static final class Route {
@@ -65,15 +66,17 @@ final class OwnConsumers {
             var consumer = consumerOf(queue);
             if (consumer != null && !gettingRows.contains(queue) && hand(publish, consumer)) continue;
             gettingRows.add(queue);
-            isUrgent |= consumer == null || !consumer.hasBacklog();
+            isUrgent |= consumer == null || !consumer.isBehind();
         }
         return isUrgent;
     }
 
     private boolean hand(Publish publish, BrokerConsumer consumer) {
-        consumer.awaitReader(); // also for the take with the publish
-        if (!publish.isFirstCopy() || consumer.isExclusive() || consumer.borrow() == 0) return false;
+        boolean suits = publish.isFirstCopy() && !consumer.isExclusive();
+        consumer.awaitRows(suits); // also for the take with the publish
+        if (!suits || consumer.borrow() == 0) return false;
         try {
+            if (consumer.hasUnsettledRows()) return false;
             var delivery = new HandedDelivery(consumer, publish);
             publish.handed().add(delivery);
             inMemory.add(delivery);
@@ -110,16 +113,16 @@ final class OwnConsumers {
         var parts = partsFor(batch);
         try {
             var all = database.callOn(connection, open -> statements.publish(open, session, batch, parts.values()));
-            for (var each : batch) routeOf(each.message()).hasOtherQueues = false;
             for (var routed : all) {
-                var written = routed.written().stream()
+                if (routed.firstTaken() == null) continue;
+                var taken = routed.written().stream()
                         .map(number -> batch.get(number - 1))
                         .toList();
-                if (!parts.containsKey(routed.queue()))
-                    for (var each : written) routeOf(each.message()).hasOtherQueues = true;
-                if (routed.firstTaken() != null)
-                    requireNonNull(parts.get(routed.queue())).consumer().deliver(routed.firstTaken(), written);
+                requireNonNull(parts.get(routed.queue())).consumer().deliver(routed.firstTaken(), taken);
             }
+            if (!session.equals(learntIn)) routes.clear();
+            learntIn = session;
+            learn(batch, parts, all);
             return all;
         } catch (SQLException | RuntimeException | Error e) {
             // Nobody knows which messages are taken. The end of the session returns them all.
@@ -131,6 +134,24 @@ final class OwnConsumers {
         } finally {
             for (var part : parts.values()) part.consumer().endLoan();
         }
+    }
+
+    /** Corrects the routes: others may have added a binding, or removed one of this client. */
+    private void learn(List<Publish> batch, Map<Long, Part> parts, List<Routed> all) {
+        var used = batch.stream().map(each -> routeOf(each.message())).toList();
+        for (var route : used) route.hasOtherQueues = false;
+        for (var routed : all) {
+            var part = parts.get(routed.queue());
+            if (part == null) {
+                for (int number : routed.numbers()) used.get(number - 1).hasOtherQueues = true;
+            } else {
+                part.handed().removeAll(new HashSet<>(routed.numbers()));
+                part.consumer().setShared(routed.isRemote());
+            }
+        }
+        for (var part : parts.values())
+            for (int unbound : part.handed())
+                used.get(unbound - 1).ownQueues.remove(part.consumer().address());
     }
 
     private Map<Long, Part> partsFor(List<Publish> batch) {

@@ -107,6 +107,46 @@ class OwnConsumersTest {
     }
 
     @Test
+    void a_first_copy_behind_an_unsettled_row_comes_again_behind_it() {
+        var broker = started(names.topology());
+        consume(broker, 9);
+        publish(broker, Copy.REPEATED, "a").join();
+        publish(broker, Copy.FIRST, "b").join();
+        await().until(() -> received().contains("b"));
+
+        broker.close();
+        started(names.topology()).consume(names.queue(), 9, this::receive);
+
+        await().until(() -> received().size() == 4);
+        assertThat(received()).containsExactly("a", "b", "a", "b");
+    }
+
+    @Test
+    void deliveries_from_memory_end_when_a_statement_has_missed_their_binding() throws SQLException {
+        var broker = started(names.topology());
+        consume(broker, 9);
+        execute("delete from {schema}.binding");
+
+        for (var text : List.of("a", "b")) publish(broker, Copy.FIRST, text).join();
+
+        assertThat(received()).doesNotContain("b");
+    }
+
+    @Test
+    void beside_another_instance_only_half_of_the_prefetch_takes_a_shorter_way() throws SQLException {
+        var broker = started(names.topology());
+        consume(broker, 4);
+        execute("select {schema}.replace_session(null, id, 3600000), {schema}.subscribe(id, id, '" + names.queue()
+                + "', false, null, null, null) from gen_random_uuid() id");
+
+        for (var text : List.of("a", "b", "c"))
+            publish(broker, Copy.FIRST, text).join();
+
+        await().until(() -> received().contains("c"));
+        assertThat(threads.getLast()).isEqualTo("tidings-broker-reader");
+    }
+
+    @Test
     void one_that_can_get_no_row_is_not_confirmed() throws SQLException {
         var broker = started(names.topology());
         consume(broker, 9);
@@ -195,6 +235,7 @@ class OwnConsumersTest {
 
         started(names.topology());
         assertThat(select("select {schema}.broker_version()")).containsExactly("2");
+        execute(BrokerTables.updateScript(new Schema(schema))); // an administrator may come second
     }
 
     private Broker started(Topology topology) {
