@@ -3,9 +3,11 @@ package dev.tidings.rabbitmq;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.publish.Copy;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.PublishOutcome;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +24,17 @@ class PublishTest {
 
         assertThat(publish.settled()).isCompletedWithValue(new PublishOutcome.Confirmed());
         assertThat(places.availablePermits()).isEqualTo(1);
+    }
+
+    @Test
+    void a_suspect_is_no_first_copy() {
+        var properties = MessageProperties.none().headers(Map.of(Copy.HEADER, "first", "tenant", "acme"));
+        var publish = new Publish(new OutgoingMessage("e", "k", properties, new byte[0]), () -> {});
+        assertThat(publish.message().properties()).isEqualTo(properties);
+
+        publish.suspected();
+
+        assertThat(publish.message().properties().headers()).containsOnlyKeys("tenant");
     }
 
     @Test

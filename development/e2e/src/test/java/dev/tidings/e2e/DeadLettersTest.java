@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.MessageProperties;
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.DeadLetterHeaders;
+import dev.tidings.spi.OutgoingMessage;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +53,21 @@ class DeadLettersTest {
         assertThat((String) headers.get(DeadLetterHeaders.STACK)).contains("DeadLettersTest");
         assertThat(Instant.parse((String) headers.get(DeadLetterHeaders.FIRST_FAILURE)))
                 .isBeforeOrEqualTo(Instant.parse((String) headers.get(DeadLetterHeaders.LAST_FAILURE)));
+    }
+
+    @Test
+    void a_parked_message_is_no_first_copy() {
+        applications.start(application ->
+                application.subscribe(Subscription.of(QUEUE).on(UserCreated.class, (message, tx) -> {})));
+        var marked = MessageProperties.none().headers(Map.of("tidings-copy", "first", "tenant", "acme"));
+        var other = applications.broker().connect();
+        other.start();
+
+        other.publish(new OutgoingMessage("", QUEUE, marked, new byte[0]));
+
+        assertThat(take(applications.deadLetters()).message().properties().headers())
+                .containsKey("tenant")
+                .doesNotContainKey("tidings-copy");
     }
 
     /**

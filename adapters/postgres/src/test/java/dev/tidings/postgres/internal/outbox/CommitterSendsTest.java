@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.internal.publish.Copy;
@@ -19,6 +20,7 @@ import dev.tidings.testkit.ForwardingBroker;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -92,6 +94,21 @@ class CommitterSendsTest {
         await().untilAsserted(() -> assertThat(world.store().history().find(List.of(id), 9))
                 .extracting(MessageHistory.Entry::event)
                 .startsWith(MessageHistory.Event.PUBLISHED));
+    }
+
+    @Test
+    void the_relay_reads_the_headers_from_the_row_that_the_sender_has_in_memory() throws SQLException {
+        var tidings = startSending(application -> application.propagate("tenant", "x-tenant"));
+        var options = PublishOptions.none().extension("tenant", "acme");
+
+        tidings.inTransaction(tx -> tx.publish(new Moved("chair", 1), options.id("sender")));
+        world.refuseReservations();
+        tidings.inTransaction(tx -> tx.publish(new Moved("chair", 2), options.id("relay")));
+
+        await().untilAsserted(() -> assertThat(sent)
+                .filteredOn(each -> each.headers().equals(Map.of("x-tenant", "acme")))
+                .extracting(MessageProperties::messageId)
+                .contains("sender", "relay"));
     }
 
     /** Returns when the instance has sent a message from memory. */

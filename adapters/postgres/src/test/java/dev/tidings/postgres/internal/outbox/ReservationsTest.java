@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -170,6 +171,27 @@ class ReservationsTest {
         world.start(each -> each.types(Moved.class)).inTransaction(tx -> tx.publish(new Moved("chair", 1)));
 
         await().until(() -> wouldGrant("chair", 1, 1));
+    }
+
+    /** A reader of a row relies on it: each transaction that may add a lower id already has its own id (H21). */
+    @Test
+    void a_transaction_gets_its_id_before_its_reserved_row() throws Exception {
+        assertThat(wouldGrant("chair", 1, 1)).isTrue();
+        var waiting =
+                "select count(*) from pg_stat_activity where wait_event_type = 'Lock' and query like 'insert into {schema}.outbox%'";
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                var other = world.dataSource().getConnection();
+                var statement = other.createStatement()) {
+            other.setAutoCommit(false);
+            statement.execute("alter sequence " + SEQUENCE.replace("{schema}", world.schema()) + " increment 1");
+
+            var row = threads.submit(() -> reserve("chair", 1, 1));
+
+            await().until(() -> world.count(waiting) == 1);
+            assertThat(world.count(waiting + " and backend_xid is not null")).isOne();
+            other.rollback();
+            assertThat(row.get().isGranted()).isTrue();
+        }
     }
 
     private ReservingOutbox outbox() {

@@ -23,6 +23,7 @@ import dev.tidings.testkit.contract.broker.Names;
 import dev.tidings.testkit.contract.broker.Received;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -84,6 +85,24 @@ class OwnConsumersTest {
         deliveries.getLast().ack();
         await().until(() -> rowsOf("a").isEmpty());
         assertThat(received()).containsExactly("a");
+    }
+
+    /** Its own timer stores a delivery after 100 ms, so only the request explains an earlier row. */
+    @Test
+    void an_unsettled_one_is_stored_on_request() {
+        var broker = started(names.topology());
+        consume(broker, 10_000);
+
+        await().until(() -> {
+            var text = UUID.randomUUID().toString();
+            long timer = System.nanoTime() + Duration.ofMillis(100).toNanos();
+            var verdict = publish(broker, Copy.FIRST, text);
+            requireNonNull(broker.adapterPort(LocalDelivery.class)).confirmNow();
+            assertThat(verdict.join()).isEqualTo(CONFIRMED);
+            return System.nanoTime() - timer < 0
+                    && !select("select id from {schema}.message where id < 0 and body = '" + text + "'")
+                            .isEmpty();
+        });
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.tidings.spring.internal.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.springframework.transaction.support.TransactionSynchronization.STATUS_ROLLED_BACK;
 import static org.springframework.transaction.support.TransactionSynchronization.STATUS_UNKNOWN;
 
@@ -36,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +51,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -126,6 +131,48 @@ class JoinedCommitTest {
             assertThat(outcomes).containsExactly(STATUS_ROLLED_BACK);
             dropTrigger();
         });
+    }
+
+    @Test
+    void writes_wait_for_the_commit_unless_a_listener_acts_before_it() {
+        application().run(context -> {
+            var manager = context.getBean(JdbcTransactionManager.class);
+            refuseInserts("tidings.outbox");
+
+            manager.addListener(new TransactionExecutionListener() {
+                @Override
+                public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {}
+            });
+            assertThat(callersOfRefusedWrite(context)).contains("doCommit");
+
+            manager.addListener(new TransactionExecutionListener() {
+                @Override
+                public void beforeCommit(TransactionExecution transaction) {}
+            });
+            assertThat(callersOfRefusedWrite(context)).doesNotContain("doCommit");
+        });
+    }
+
+    @Test
+    void writes_do_not_wait_for_the_commit_of_a_subclass_of_the_manager() {
+        application().withBean(OwnManager.class).run(context -> {
+            refuseInserts("tidings.outbox");
+
+            assertThat(callersOfRefusedWrite(context)).doesNotContain("doCommit");
+        });
+    }
+
+    static class OwnManager extends JdbcTransactionManager {
+        private static final long serialVersionUID = 1;
+
+        OwnManager(DataSource dataSource) {
+            super(dataSource);
+        }
+    }
+
+    private static Stream<String> callersOfRefusedWrite(ApplicationContext context) {
+        var failure = assertThrows(StoreException.class, () -> transact(context, status -> berth(context, "Argo")));
+        return Stream.of(failure.getStackTrace()).map(StackTraceElement::getMethodName);
     }
 
     @Test
