@@ -25,6 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hazards that outbox and inbox prevent. */
 @Tag("faults")
@@ -120,8 +122,10 @@ class HazardsTest {
     }
 
     /** The relay's pass began before the outage. */
-    @Test
-    void h9_another_instance_publishes_a_row_refused_before_an_outage() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void h9_another_instance_publishes_a_row_refused_before_an_outage(boolean onlyRelays) throws Exception {
+        if (onlyRelays) world.refuseReservations();
         var quick =
                 RelaySettings.DEFAULT.lease(Duration.ofMillis(500)).poll(Duration.ofMillis(20), Duration.ofMillis(100));
         var troubled = new TroubledBroker(world.broker().connect());
@@ -207,8 +211,10 @@ class HazardsTest {
         assertThat(world.count("select count(*) from {schema}.effect")).isEqualTo(moves);
     }
 
-    @Test
-    void h19_a_close_publishes_all_committed_messages() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void h19_a_close_publishes_all_committed_messages(boolean onlyRelays) throws Exception {
+        if (onlyRelays) world.refuseReservations();
         var tidings = world.start(this::withEffects);
         tidings.stopConsuming();
 
@@ -221,6 +227,7 @@ class HazardsTest {
 
     @Test
     void h21_an_event_that_commits_late_is_published() throws Exception {
+        world.refuseReservations();
         var tidings = world.start(this::withEffects);
         try (var slow = world.dataSource().getConnection()) {
             slow.setAutoCommit(false);
@@ -237,8 +244,10 @@ class HazardsTest {
         await().until(() -> world.outboxDepth() == 0);
     }
 
-    @Test
-    void h22_a_refused_message_blocks_only_its_own_subject() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void h22_a_refused_message_blocks_only_its_own_subject(boolean onlyRelays) throws Exception {
+        if (onlyRelays) world.refuseReservations();
         var troubled = new TroubledBroker(world.broker().connect());
         troubled.refuses(body -> body.contains("\"number\":1}"));
         var tidings = world.start(troubled, this::withEffects);

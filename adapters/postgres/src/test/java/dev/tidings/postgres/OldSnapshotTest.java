@@ -24,6 +24,7 @@ class OldSnapshotTest {
 
     @Test
     void h18_the_relay_skips_deleted_rows_despite_an_old_snapshot() throws Exception {
+        world.refuseReservations();
         // A relay that loses its lease may begin at the lowest id again.
         var patient = World.BRISK.lease(Duration.ofMinutes(10));
         // With new statistics, this test's own count of the rows would read the index.
@@ -58,6 +59,7 @@ class OldSnapshotTest {
 
     @Test
     void h18_a_new_relay_skips_deleted_rows_despite_an_old_snapshot() throws Exception {
+        world.refuseReservations();
         world.execute("alter table {schema}.outbox set (autovacuum_enabled = false)"); // its reads would count
         int inEachLane = 1_000;
         long all = 64L * inEachLane;

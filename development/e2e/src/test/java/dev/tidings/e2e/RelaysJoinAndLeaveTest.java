@@ -10,6 +10,7 @@ import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.OnlyRelays;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
@@ -60,6 +61,8 @@ class RelaysJoinAndLeaveTest {
                         .start();
                 var pool = pool(database)) {
             execute(pool, Migrations.script("tidings"));
+            // Every second walker takes the relay's way.
+            execute(pool, OnlyRelays.script("tidings").replace("each row", "each row when (new.subject ~ '[02468]$')"));
             execute(pool, "create table walker (name text primary key, step int not null)");
             var arrived = new ConcurrentLinkedQueue<Arrival>();
             try (var consumer = application(node, pool)

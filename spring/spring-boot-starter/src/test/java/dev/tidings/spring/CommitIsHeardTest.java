@@ -6,6 +6,7 @@ import dev.tidings.Publisher;
 import dev.tidings.RelaySettings;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.fixtures.OnlyRelays;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.store.OutboxParts;
@@ -72,6 +73,7 @@ class CommitIsHeardTest {
 
     private void eachLeaves(Publishing publishing) {
         run(context -> {
+            database.run(OnlyRelays.script("tidings"));
             for (int i = 1; i <= 5; i++) {
                 var entry = "log " + i;
                 publishing.publish(context, entry);

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.fixtures.OnlyRelays;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
@@ -20,8 +21,9 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Found by
@@ -37,13 +39,15 @@ class RemovalOutlivesACrashTest {
     @EventType("note.taken")
     record NoteTaken(UUID note) {}
 
-    @Test
-    void the_outbox_becomes_empty_after_a_crash(@TempDir Path directory) throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_outbox_becomes_empty_after_a_crash(boolean onlyRelays, @TempDir Path directory) throws Exception {
         var files = new PostgresFiles(directory.resolve("database"));
         var arrived = new ConcurrentLinkedQueue<UUID>();
         try (var database = new DatabaseProcess(files.directory(), FreePort.take(), directory)) {
             database.start();
             execute(database, Migrations.script("tidings"));
+            if (onlyRelays) execute(database, OnlyRelays.script("tidings"));
             try (var pool = pool(database);
                     var tidings = application(pool, arrived)) {
                 tidings.start();

@@ -92,6 +92,8 @@ class DatabaseRestartTest {
             int wanted = committed + 20;
 
             await().until(() -> handled.get() >= wanted && broker.waiting(QUEUE) == 0);
+            await().ignoreExceptions()
+                    .until(() -> PostgresStore.of(pool).outboxView().status().pending() == 0);
             tidings.stopConsuming();
             try (var connection = pool.getConnection();
                     var row = connection

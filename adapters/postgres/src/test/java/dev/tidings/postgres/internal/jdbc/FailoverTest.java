@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Subscription;
+import dev.tidings.fixtures.OnlyRelays;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.Mover;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The database becomes another server while a service runs. */
 @Tag("faults")
@@ -52,8 +55,11 @@ public class FailoverTest {
         if (servers != null) servers.close();
     }
 
-    @Test
-    void all_events_of_a_promoted_standby_leave_in_order_although_it_lacks_earlier_ones() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void all_events_of_a_promoted_standby_leave_in_order_although_it_lacks_earlier_ones(boolean onlyRelays)
+            throws Exception {
+        if (onlyRelays) servers.onPrimary(OnlyRelays.script("tidings"));
         try (var mover = Mover.on(servers.pool(TO_PRIMARY))) {
             mover.publish(1, 5);
             awaitEmptyOutbox(mover, 5);
@@ -69,8 +75,10 @@ public class FailoverTest {
         }
     }
 
-    @Test
-    void all_events_leave_in_order_after_a_crash_has_lost_asynchronous_commits() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void all_events_leave_in_order_after_a_crash_has_lost_asynchronous_commits(boolean onlyRelays) throws Exception {
+        if (onlyRelays) servers.onPrimary(OnlyRelays.script("tidings"));
         servers.onPrimary("alter system set wal_writer_delay = '10s'");
         servers.onPrimary("select pg_reload_conf()");
         try (var mover = Mover.on(servers.pool(TO_PRIMARY + "&options=-c%20synchronous_commit=off"))) {
@@ -134,8 +142,10 @@ public class FailoverTest {
         }
     }
 
-    @Test
-    void a_running_service_follows_a_move_that_copies_no_sequences() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_running_service_follows_a_move_that_copies_no_sequences(boolean onlyRelays) throws Exception {
+        if (onlyRelays) servers.onPrimary(OnlyRelays.script("tidings"));
         try (var mover = Mover.projecting(servers.pool(TO_PRIMARY))) {
             mover.append(1, 50);
             mover.publish(1, 50);

@@ -167,6 +167,7 @@ class SequencesTest {
 
     @Test
     void a_running_relay_finds_rows_below_its_position() throws Exception {
+        world.refuseReservations();
         var often = RelaySettings.DEFAULT.lease(Mover.LEASE).poll(Duration.ofMillis(10), Duration.ofMillis(20));
         try (var mover = new Mover(world.store(), builder -> builder.relay(often))) {
             mover.publish(1, 50);

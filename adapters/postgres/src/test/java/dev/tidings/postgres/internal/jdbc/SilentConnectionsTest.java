@@ -56,7 +56,8 @@ class SilentConnectionsTest {
     }
 
     @Test
-    void the_relay_goes_on_when_all_connections_go_silent_during_its_claim() {
+    void the_relay_goes_on_when_all_connections_go_silent_during_its_claim() throws Exception {
+        world.refuseReservations();
         try (var mover = mover(UnaryOperator.identity())) {
             mover.publish(1, 1);
             await().until(() -> world.outboxDepth() == 0);

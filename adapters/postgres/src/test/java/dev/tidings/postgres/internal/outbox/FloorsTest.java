@@ -43,6 +43,7 @@ class FloorsTest {
 
     @BeforeEach
     void holdSnapshot() throws SQLException {
+        world.refuseReservations();
         dead = new DeadRows(world, FLOOR);
         outbox = world.store().outbox();
     }

@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Committed messages leave in the order of their subjects, whichever instance publishes them. */
 @Tag("faults")
@@ -51,8 +53,10 @@ class OutboxTest {
         await().until(() -> world.outboxDepth() == 0);
     }
 
-    @Test
-    void order_per_subject_holds_while_relays_join_and_leave() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void order_per_subject_holds_while_relays_join_and_leave(boolean onlyRelays) throws Exception {
+        if (onlyRelays) world.refuseReservations();
         var seen = new ConcurrentHashMap<String, Queue<Long>>();
         var publishing = world.start(application -> application
                 .types(Moved.class)
@@ -98,8 +102,10 @@ class OutboxTest {
     }
 
     /** A broker client must not throw. If it does, other messages must still leave. */
-    @Test
-    void h34_an_error_in_a_publish_blocks_no_other_message() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void h34_an_error_in_a_publish_blocks_no_other_message(boolean onlyRelays) throws Exception {
+        if (onlyRelays) world.refuseReservations();
         var seen = new ConcurrentLinkedQueue<String>();
         var faults = new AtomicInteger(2);
         var client = new ForwardingBroker(world.broker().connect()) {
