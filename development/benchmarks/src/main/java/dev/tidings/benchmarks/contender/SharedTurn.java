@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
  * The state of a turn, in memory that the benchmark shares with its workers. So a publisher knows how far a subscriber
  * in another process is, without a message or a query that would cost something. Thread-safe.
  */
+@SuppressWarnings("EnumOrdinal") // all processes have the same enum
 public final class SharedTurn implements AutoCloseable {
 
     /** {@code WorkerProcess} passes it on. */

@@ -113,10 +113,12 @@ public final class UnitOfWork implements UsedKeys.Holder {
         };
         try {
             R result = lease == null ? transactions.call(whole) : lease.transact(transactions, whole);
-            if (own.get() instanceof OwnedTransaction owner) owner.committed();
+            var owner = own.get();
+            if (owner != null) owner.committed();
             return result;
         } finally {
-            if (own.get() instanceof OwnedTransaction owner) owner.ended();
+            var owner = own.get();
+            if (owner != null) owner.ended();
         }
     }
 

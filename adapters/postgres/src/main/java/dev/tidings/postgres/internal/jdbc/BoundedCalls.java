@@ -52,7 +52,8 @@ public final class BoundedCalls {
                 return invoke(adapter, method, arguments);
             if (LastWrites.of(connection) instanceof LastWrites.Host host)
                 HeldWrites.putBelow(host, database.timeouts(), failures);
-            if (isRepeatable && HeldWrites.behind(connection) instanceof HeldWrites held) held.markRepeatable();
+            var held = isRepeatable ? HeldWrites.behind(connection) : null;
+            if (held != null) held.markRepeatable();
             database.home().require(connection);
             try {
                 return database.timeouts()

@@ -156,9 +156,10 @@ final class OwnConsumers {
 
     private Map<Long, Part> partsFor(List<Publish> batch) {
         var parts = new LinkedHashMap<Long, Part>();
-        for (var queue : gettingRows)
-            if (consumerOf(queue) instanceof BrokerConsumer consumer)
-                parts.put(consumer.queue(), new Part(consumer, new ArrayList<>(), consumer.borrow()));
+        for (var queue : gettingRows) {
+            var consumer = consumerOf(queue);
+            if (consumer != null) parts.put(consumer.queue(), new Part(consumer, new ArrayList<>(), consumer.borrow()));
+        }
         gettingRows.clear();
         for (int i = 0; i < batch.size(); i++)
             for (var each : batch.get(i).handed())

@@ -94,6 +94,7 @@ class OwnConsumersTest {
         consume(broker, 10_000);
 
         await().until(() -> {
+            deliveries.forEach(Delivery::ack);
             var text = UUID.randomUUID().toString();
             long timer = System.nanoTime() + Duration.ofMillis(100).toNanos();
             var verdict = publish(broker, Copy.FIRST, text);
