@@ -514,6 +514,9 @@ as $$
 declare
     floor_id bigint;
 begin
+    if of_subject is null then
+        return true;
+    end if;
     if current_setting('transaction_isolation') not like 'read %' or not has_table_privilege('outbox'::regclass, 'select')
        or not has_table_privilege('outbox_floor'::regclass, 'select') then
         return false;

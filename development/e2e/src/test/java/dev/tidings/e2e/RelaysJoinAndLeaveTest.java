@@ -62,7 +62,7 @@ class RelaysJoinAndLeaveTest {
                 var pool = pool(database)) {
             execute(pool, Migrations.script("tidings"));
             // Every second walker takes the relay's way.
-            execute(pool, OnlyRelays.script("tidings").replace("each row", "each row when (new.subject ~ '[02468]$')"));
+            execute(pool, OnlyRelays.script("tidings", "of_subject ~ '[02468]$'"));
             execute(pool, "create table walker (name text primary key, step int not null)");
             var arrived = new ConcurrentLinkedQueue<Arrival>();
             try (var consumer = application(node, pool)

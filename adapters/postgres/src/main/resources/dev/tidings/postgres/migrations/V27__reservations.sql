@@ -21,6 +21,9 @@ create function outbox_is_next(server bigint, of_lane smallint, counter regclass
 declare
     floor_id bigint;
 begin
+    if of_subject is null then
+        return true;
+    end if;
     if current_setting('transaction_isolation') not like 'read %' or not has_table_privilege('outbox'::regclass, 'select')
        or not has_table_privilege('outbox_floor'::regclass, 'select') then
         return false;

@@ -40,10 +40,10 @@ public final class PostgresOutbox implements ReservingOutbox {
         values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
                 ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
-    /** As {@link #INSERT}. A message without a subject follows no other. Returning a column would need a further right. */
+    /** As {@link #INSERT}. Returning a column would need a further right. */
     private static final String RESERVE = """
         with verdict as (
-            select ? or {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end, ?, ?::regclass, ?, ?, ?))
+            select {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end, ?, ?::regclass, ?, ?, ?))
         insert into {schema}.outbox
                (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
                 content_type, correlation_id, traceparent, tracestate, body, ticket, reserved_until)
@@ -148,7 +148,6 @@ public final class PostgresOutbox implements ReservingOutbox {
         var pending = wanted.message();
         int lane = Reservation.lane(pending);
         int i = before;
-        statement.setBoolean(++i, pending.subject() == null);
         SqlTimes.setTime(statement, ++i, server.startedAt());
         statement.setLong(++i, server.id());
         statement.setShort(++i, (short) lane);

@@ -178,7 +178,7 @@ class ReservationsTest {
     void a_transaction_gets_its_id_before_its_reserved_row() throws Exception {
         assertThat(wouldGrant("chair", 1, 1)).isTrue();
         var waiting =
-                "select count(*) from pg_stat_activity where wait_event_type = 'Lock' and query like 'insert into {schema}.outbox%'";
+                "select count(*) from pg_stat_activity where wait_event_type = 'Lock' and query like '%insert into {schema}.outbox%'";
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var other = world.dataSource().getConnection();
                 var statement = other.createStatement()) {
