@@ -59,6 +59,10 @@ public final class Publishing {
             if (mustRoute && !message.exchange().isEmpty() && !holds(() -> registry.routes(name, message.routingKey())))
                 return unroutable(message);
             if (!holds(() -> registry.partitionsOf(topic) > 0)) registry.addTopics(List.of(topic));
+            // The others wait only so long for a stalled supervisor. A second is left for the clocks.
+            if (key != null)
+                cluster.registryLog()
+                        .refreshIfOlder(Supervisor.readsRegistryWithin(cluster).minusSeconds(1));
             var placing =
                     new Placing(registry.partitionsOf(topic), cluster.keyTypes().of(topic));
             if (!placing.equals(known.get(topic.id()))) {

@@ -1,5 +1,6 @@
 package dev.tidings.kafka.internal.registry;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -12,6 +13,7 @@ public final class RegistryLog {
 
     private final RegistryTopic topic;
     private volatile RegistryPlace place;
+    private volatile long readAt = System.nanoTime();
 
     public RegistryLog(RegistryTopic topic) {
         this.topic = topic;
@@ -24,8 +26,10 @@ public final class RegistryLog {
 
     /** Reads the place, and then uses it for all calls. */
     public void use(RegistryPlace next) {
+        long began = System.nanoTime();
         next.refresh();
         place = next;
+        readAt = began;
     }
 
     /** Returns whether other services see the entries, and this one sees theirs. */
@@ -51,7 +55,13 @@ public final class RegistryLog {
 
     /** Reads all that was written before this call. */
     public void refresh() {
+        long began = System.nanoTime();
         place.refresh();
+        readAt = began;
+    }
+
+    public void refreshIfOlder(Duration age) {
+        if (System.nanoTime() - readAt > age.toNanos()) refresh();
     }
 
     /** Writes entries, and returns when they can be read here. */

@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -125,11 +127,14 @@ class MovedKeysTest {
         var first = start();
         var second = start();
         publish(second, 1, 2);
-        BrokerSteps.declared(second, Topology.empty());
-        growTo(3);
-        BrokerSteps.declared(first, Topology.empty());
-
-        for (int round = 2; round < 6; round++) publish(round % 2 == 0 ? first : second, round, round + 1);
+        var stall = stallSupervisor(second);
+        try {
+            growTo(3);
+            BrokerSteps.declared(first, Topology.empty());
+            for (int round = 2; round < 6; round++) publish(round % 2 == 0 ? first : second, round, round + 1);
+        } finally {
+            stall.release();
+        }
 
         assertHandledInOrder(6);
     }
@@ -192,6 +197,21 @@ class MovedKeysTest {
         BrokerSteps.declared(
                 broker, Topology.empty().exchange(topic).orderedQueue(queue).bind(topic, "rung", queue));
         return broker;
+    }
+
+    /** The supervisor's thread answers a declaration. */
+    private static Semaphore stallSupervisor(Broker broker) {
+        var stall = new Semaphore(0);
+        await().until(() -> {
+            var caller = Thread.currentThread();
+            var isStalled = new CompletableFuture<Boolean>();
+            broker.declare(Topology.empty()).thenRun(() -> {
+                isStalled.complete(!caller.equals(Thread.currentThread()));
+                if (isStalled.join()) stall.acquireUninterruptibly();
+            });
+            return isStalled.join();
+        });
+        return stall;
     }
 
     private void growTo(int size) {
