@@ -13,7 +13,8 @@ alter table outbox_relay add column knows_reservations boolean not null default 
 -- sender. A row without a subject leads the followers that name its id.
 --
 -- It reads the lane from its floor, and says no if that is too far, or if its snapshot or its role could hide a row. A
--- floor counts only on the server and with the sequence for which it was stored.
+-- floor counts only on the server and with the sequence for which it was stored. As in outbox_floors, a row just
+-- below it shows that the sequence was set back.
 create function outbox_is_next(server bigint, of_lane smallint, counter regclass, of_subject text, first_ticket bigint,
                                own_ticket bigint) returns boolean
     language plpgsql volatile set search_path from current set plan_cache_mode = force_generic_plan
@@ -36,8 +37,9 @@ begin
         return false;
     end if;
     perform from outbox o
-      where o.lane = of_lane and o.id > floor_id and coalesce(o.subject, 'tidings:after:' || o.message_id) = of_subject
-        and (o.reserved_until is null or o.ticket not between first_ticket and own_ticket)
+      where o.lane = of_lane and o.id > floor_id - 8
+        and (o.id <= floor_id or (coalesce(o.subject, 'tidings:after:' || o.message_id) = of_subject
+                                  and (o.reserved_until is null or o.ticket not between first_ticket and own_ticket)))
       order by o.id desc limit 1;
     return not found;
 end $$;

@@ -148,9 +148,7 @@ class ReservationsTest {
     @Test
     void a_floor_of_another_server_or_above_the_sequence_hides_no_predecessor() throws SQLException {
         reserve("chair", 10, 10);
-        world.execute(KnownServers.in(
-                "insert into {schema}.outbox_floor select %1$d, 50, 1, {schema}.outbox_origin({server}, %1$d::smallint)"
-                        .formatted(LANE)));
+        storeFloor(50);
         assertThat(wouldGrant("chair", 20, 20)).isFalse();
 
         world.execute("select setval('" + SEQUENCE + "', 60)");
@@ -159,6 +157,16 @@ class ReservationsTest {
                 .isTrue();
 
         world.execute("update {schema}.outbox_floor set origin = {schema}.outbox_origin(1, lane)");
+        assertThat(wouldGrant("chair", 20, 20)).isFalse();
+    }
+
+    @Test
+    void a_sequence_that_was_set_back_and_has_passed_its_floor_again_hides_no_predecessor() throws SQLException {
+        storeFloor(50);
+        reserve("chair", 10, 10);
+        world.execute("select setval('" + SEQUENCE + "', 48)");
+        for (int ticket = 11; ticket < 13; ticket++) reserve("chair", 10, ticket);
+
         assertThat(wouldGrant("chair", 20, 20)).isFalse();
     }
 
@@ -192,6 +200,12 @@ class ReservationsTest {
             other.rollback();
             assertThat(row.get().isGranted()).isTrue();
         }
+    }
+
+    private void storeFloor(long id) throws SQLException {
+        world.execute(KnownServers.in(
+                "insert into {schema}.outbox_floor select %1$d, %2$d, 1, {schema}.outbox_origin({server}, %1$d::smallint)"
+                        .formatted(LANE, id)));
     }
 
     private ReservingOutbox outbox() {
