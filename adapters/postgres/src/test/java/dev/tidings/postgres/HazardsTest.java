@@ -51,8 +51,7 @@ class HazardsTest {
         await().until(() -> world.broker().waiting(QUEUE) == 0);
         await().until(() -> world.broker().unsettled(QUEUE) == 0);
         assertThat(world.effects("chair/1")).isEqualTo(1);
-        assertThat(world.count("select count(distinct (consumer, source, id)) from {schema}.inbox"))
-                .isEqualTo(1);
+        assertThat(world.inboxKeys()).isEqualTo(1);
     }
 
     @Test

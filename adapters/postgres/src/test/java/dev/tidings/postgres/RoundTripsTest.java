@@ -139,8 +139,9 @@ class RoundTripsTest {
         var tidings = subscribed(UnaryOperator.identity(), (message, tx) -> work(tx));
 
         assertThat(fewest(QUEUE + "-", () -> handle(tidings, 1))).isEqualTo(3);
-        assertThat(world.count("select count(*) from {schema}.inbox where consumer = 'former'"))
-                .isEqualTo(2L * number); // an id without a time has two rows
+        await().untilAsserted(
+                        () -> assertThat(world.count("select count(*) from {schema}.inbox where consumer = 'former'"))
+                                .isEqualTo(2L * number)); // an id without a time has two rows
     }
 
     @Test

@@ -50,8 +50,7 @@ class BatchedTest {
         await().until(() -> world.count("select count(*) from {schema}.seen") == MOVES);
         assertThat(world.count("select count(distinct transaction) from {schema}.seen"))
                 .isLessThan(MOVES);
-        assertThat(world.count("select count(distinct (consumer, source, id)) from {schema}.inbox"))
-                .isEqualTo(MOVES);
+        assertThat(world.inboxKeys()).isEqualTo(MOVES);
     }
 
     @Test
@@ -63,8 +62,7 @@ class BatchedTest {
 
         await().until(() -> effects() == MOVES - 1 && world.deadLetters() == 1);
         assertThat(world.effects("thing7")).isZero();
-        assertThat(world.count("select count(distinct (consumer, source, id)) from {schema}.inbox"))
-                .isEqualTo(MOVES - 1);
+        assertThat(world.inboxKeys()).isEqualTo(MOVES - 1);
     }
 
     @Test
@@ -74,8 +72,7 @@ class BatchedTest {
         handled((message, tx) -> effect(message.data().thing(), tx)); // thing3 fails only at the commit
 
         await().until(() -> effects() == MOVES && world.deadLetters() == 1);
-        assertThat(world.count("select count(distinct (consumer, source, id)) from {schema}.inbox"))
-                .isEqualTo(MOVES - 1);
+        assertThat(world.inboxKeys()).isEqualTo(MOVES - 1);
     }
 
     @Test

@@ -231,7 +231,7 @@ class CircuitBreakerTest {
         });
         for (int number = 0; number < 30; number++) publish(tidings, number);
 
-        await().until(() -> world.count("select count(distinct (consumer, source, id)) from {schema}.inbox") == 30);
+        await().until(() -> world.inboxKeys() == 30);
         assertThat(killed).hasValue(60);
         assertThat(changes).hasValue(0);
         assertThat(unhandled("true")).isZero();
@@ -262,7 +262,7 @@ class CircuitBreakerTest {
             money.publisher().publish(new Charge("o1", 1), address.onto(PublishOptions.none()));
         }
 
-        await().until(() -> world.count("select count(distinct (consumer, source, id)) from {schema}.inbox") == 3);
+        await().until(() -> world.inboxKeys() == 3);
         assertThat(successes).hasValue(1);
     }
 

@@ -232,7 +232,7 @@ class InboxTest {
                 .on(Moved.class, (message, tx) -> handled.merge(message.id(), 1, Integer::sum))));
         var time = Instant.now();
         for (int number = 0; number < 20; number++) publish(tidings, number, time);
-        await().until(() -> world.count("select count(distinct (consumer, source, id)) from {schema}.inbox") == 20);
+        await().until(() -> world.inboxKeys() == 20);
 
         try (var other = world.dataSource().getConnection()) {
             other.setAutoCommit(false);
@@ -290,8 +290,7 @@ class InboxTest {
         tidings.publisher().publish(new Moved("chair", 1), options);
 
         await().until(() -> handled.get() == 2);
-        assertThat(world.count("select count(distinct (consumer, source, id)) from {schema}.inbox"))
-                .isZero();
+        assertThat(world.inboxKeys()).isZero();
     }
 
     private long partitions() {

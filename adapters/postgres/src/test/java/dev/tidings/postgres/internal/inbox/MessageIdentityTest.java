@@ -193,7 +193,8 @@ class MessageIdentityTest {
     }
 
     @Test
-    void a_message_with_a_generated_id_needs_one_row() {
+    void a_message_with_a_generated_id_needs_one_row() throws Exception {
+        world.execute("select {schema}.inbox_add_day(current_date + n) from generate_series(-1, 1) n");
         start(moves).publisher().publish(CHAIR);
 
         assertThat(effectsWhenIdle()).isOne();

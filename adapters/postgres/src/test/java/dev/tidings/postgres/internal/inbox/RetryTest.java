@@ -41,8 +41,7 @@ class RetryTest {
 
         await().until(() -> unhandled("true") == 0);
         assertThat(attempts).hasValue(3);
-        assertThat(world.count("select count(distinct (consumer, source, id)) from {schema}.inbox"))
-                .isEqualTo(1);
+        assertThat(world.inboxKeys()).isEqualTo(1);
     }
 
     @Test

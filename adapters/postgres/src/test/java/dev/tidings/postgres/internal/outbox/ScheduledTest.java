@@ -52,8 +52,7 @@ class ScheduledTest {
         assertThat(arrived.getOrDefault(scheduled.message().id(), Instant.MIN)).isAfterOrEqualTo(scheduled.due());
         await().until(() -> world.outboxDepth() == 0);
         assertThat(world.count("select count(*) from {schema}.scheduled")).isZero();
-        assertThat(world.count("select count(distinct (consumer, source, id)) from {schema}.inbox"))
-                .isEqualTo(2);
+        assertThat(world.inboxKeys()).isEqualTo(2);
     }
 
     /** Two instances would mix up the ids of one subject. */
