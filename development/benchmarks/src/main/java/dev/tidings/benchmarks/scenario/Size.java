@@ -1,5 +1,7 @@
 package dev.tidings.benchmarks.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.Subscription;
 import dev.tidings.benchmarks.contender.saga.SizedService;
 import dev.tidings.benchmarks.contender.saga.SizedService.Figure;
@@ -7,6 +9,7 @@ import dev.tidings.benchmarks.report.Measurement;
 import dev.tidings.benchmarks.report.ScenarioResult;
 import dev.tidings.benchmarks.report.Series;
 import dev.tidings.benchmarks.scenario.Rounds.Competitor;
+import dev.tidings.fixtures.PreviousRelease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +59,9 @@ public final class Size implements Scenario {
         }
 
         String classPath(BenchPlan plan) {
-            return isPrevious ? plan.previous() : System.getProperty("java.class.path");
+            return isPrevious
+                    ? PreviousRelease.classPathWithStarter(requireNonNull(plan.release()))
+                    : System.getProperty("java.class.path");
         }
     }
 
