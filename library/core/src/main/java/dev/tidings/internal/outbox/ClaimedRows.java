@@ -133,7 +133,7 @@ final class ClaimedRows {
         int removed = records.remove(owner, settled);
         if (removed < rows.size())
             log.warn(
-                    "lost lanes while publishing, owner={} published={} possibleDuplicates={}",
+                    "a lease or a reservation ended while publishing, owner={} published={} possibleDuplicates={}",
                     owner,
                     rows.size(),
                     rows.size() - removed);
