@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tidings.Correlation;
 import dev.tidings.PublishOptions;
 import dev.tidings.RelaySettings;
 import dev.tidings.Tidings;
@@ -25,6 +26,8 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** The instance that commits a message also sends it. Times are simulated. */
@@ -297,6 +300,27 @@ class SenderTest {
 
         assertThat(sent()).hasSize(1_500);
         assertThat(marked(Copy.FIRST)).hasSizeGreaterThan(1_300);
+    }
+
+    @Test
+    void a_message_whose_cause_or_chain_has_waited_joins_the_batches_of_the_relay() {
+        var one = start("one");
+        var old = new AtomicReference<>("");
+        one.runs(
+                tidings -> tidings.inTransaction(tx -> old.set(tx.publish(FIRST).id())));
+        stage.passes(ofMillis(100));
+        Consumer<Correlation> follows = cause -> {
+            one.runs(tidings -> tidings.inTransaction(
+                    tx -> tx.publish(SECOND, PublishOptions.none().correlation(cause))));
+            stage.passes(ofSeconds(1));
+        };
+
+        follows.accept(new Correlation(old.get(), old.get(), null, null));
+        follows.accept(new Correlation("request", old.get(), null, null));
+        follows.accept(new Correlation(old.get(), "foreign", null, null));
+
+        assertThat(sent()).hasSize(4);
+        assertThat(marked(Copy.FIRST)).containsExactly(FIRST, SECOND);
     }
 
     /** The first instance gets all lanes. */

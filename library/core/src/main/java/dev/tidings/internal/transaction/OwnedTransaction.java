@@ -171,7 +171,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
                     .map(event -> requireNonNull(factory).message(event, each))
                     .toList();
             var encoded = pending(more);
-            for (int i = 0; i < more.size(); i++) if (more.get(i).hasNewId()) writes.noteNewId(encoded.get(i));
+            for (int i = 0; i < more.size(); i++) writes.note(more.get(i), encoded.get(i));
             wrote(isMuted ? List.of() : encoded.stream().map(order::next).toList());
             if (beforeEach != null) release(beforeEach);
             return more.stream().map(Routed::message).toList();

@@ -1,9 +1,13 @@
 package dev.tidings.internal.transaction;
 
+import dev.tidings.Message;
+import dev.tidings.internal.publish.MessageFactory.Routed;
 import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -11,18 +15,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of one transaction, and its other writes to Tidings' tables. Each has its {@linkplain
  * RollbackWatch#position() position}, so that a rollback can undo it. Not thread-safe.
  */
 final class PendingWrites {
+
+    /** An older cause hints at a backlog. The relay's batches work that off faster, and add little to such an age. */
+    private static final Duration LATE_AFTER = Duration.ofMillis(250);
+
     private static final long COMMITTED = -1;
 
     private final List<Entry> waiting = new ArrayList<>();
     private final List<PublishStrategy.Stored> stored = new ArrayList<>();
     private final Set<OutgoingMessage> withNewIds = Collections.newSetFromMap(new IdentityHashMap<>(2));
     private final TreeSet<Long> positions = new TreeSet<>();
+    private boolean isLate;
 
     private record Entry(PendingMessage message, long position) {}
 
@@ -40,8 +50,19 @@ final class PendingWrites {
         return waiting.size();
     }
 
-    void noteNewId(PendingMessage message) {
-        withNewIds.add(message.message());
+    void note(Routed<?> routed, PendingMessage encoded) {
+        if (routed.hasNewId()) withNewIds.add(encoded.message());
+        var message = routed.message();
+        if (message.causationId() != null)
+            isLate = isLate
+                    || isLongBefore(message.causationId(), message)
+                    || isLongBefore(message.correlationId(), message);
+    }
+
+    private static boolean isLongBefore(@Nullable String id, Message<?> message) {
+        var made = id == null ? null : TimeOrderedIds.timeOf(id);
+        var now = message.time();
+        return made != null && now != null && made.plus(LATE_AFTER).isBefore(now);
     }
 
     /** @param seesEnd whether {@link #ended} is sure to follow, right after the end */
@@ -49,7 +70,7 @@ final class PendingWrites {
         var leaving = waiting.stream().map(Entry::message).toList();
         waiting.clear();
         stored.add(
-                seesEnd
+                seesEnd && !isLate
                         ? strategy.storeToSend(leaving, each -> withNewIds.contains(each.message()), connection)
                         : strategy.store(leaving, connection));
     }
