@@ -3,6 +3,9 @@ package dev.tidings.e2e.personal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.tidings.Backoff;
 import dev.tidings.e2e.PooledDatabase;
 import dev.tidings.eventstore.ExpectedVersion;
@@ -16,11 +19,13 @@ import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 @Tag("faults")
 class ErasedOnPostgresTest extends ErasedStaysErasedCases {
@@ -45,6 +50,14 @@ class ErasedOnPostgresTest extends ErasedStaysErasedCases {
         store = PostgresStore.of(database.pool());
     }
 
+    private final Logger logger = (Logger) LoggerFactory.getLogger(Projection.class);
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+    @AfterEach
+    void stopListening() {
+        logger.detachAppender(log);
+    }
+
     @Override
     Store store() {
         return store;
@@ -58,6 +71,8 @@ class ErasedOnPostgresTest extends ErasedStaysErasedCases {
     /** A deferred constraint fails after the handler has returned. So does a write that JPA has delayed. */
     @Test
     void a_commit_that_fails_parks_its_stream_without_the_name() throws SQLException {
+        log.start();
+        logger.addAppender(log);
         database.run("create table guests (name text unique deferrable initially deferred)");
         var projection = Projection.named("guests").retry(Backoff.none()).on(Named.class, (named, tx) -> {
             try (var insert =
@@ -79,5 +94,7 @@ class ErasedOnPostgresTest extends ErasedStaysErasedCases {
                                 .toList(),
                         all -> !all.isEmpty());
         assertThat(parked.getFirst().why()).contains("(name)=((personal))").doesNotContain("Lovelace");
+        tidings.close();
+        assertThat(log.list.toString()).contains("failed at attempt 1").doesNotContain("Lovelace");
     }
 }

@@ -2,6 +2,7 @@ package dev.tidings.internal.eventstore;
 
 import dev.tidings.Backoff;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class EventAttempts {
                 event.version(),
                 event.stream(),
                 attempts,
-                failure.toString());
+                HiddenTexts.without(failure, failure.toString()));
         var delay = retry.after(attempts, environment.random());
         lastFailure = delay.isEmpty() ? failure : null;
         retryAt = environment.nanoTime() + delay.orElse(Duration.ZERO).toNanos();

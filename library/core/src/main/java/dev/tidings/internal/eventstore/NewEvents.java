@@ -2,6 +2,7 @@ package dev.tidings.internal.eventstore;
 
 import dev.tidings.Backoff;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import dev.tidings.spi.store.EventLog.Page;
@@ -221,7 +222,7 @@ final class NewEvents {
                 "{}: {} is parked, and the projection continues without it: {}",
                 lease.name(),
                 event.stream(),
-                failure.toString());
+                HiddenTexts.without(failure, failure.toString()));
         return Duration.ZERO;
     }
 }

@@ -3,6 +3,7 @@ package dev.tidings.internal.eventstore;
 import dev.tidings.eventstore.ParkedStream;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamId;
+import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.EventLog;
 import dev.tidings.spi.store.EventLog.EventRecord;
@@ -184,7 +185,11 @@ final class ParkedRetries {
 
     private void park(ParkedStream left, Throwable failure) throws Exception {
         current = null;
-        log.warn("{}: {} failed again and stays parked: {}", lease.name(), left.stream(), failure.toString());
+        log.warn(
+                "{}: {} failed again and stays parked: {}",
+                lease.name(),
+                left.stream(),
+                HiddenTexts.without(failure, failure.toString()));
         lease.inTransaction((batch, permit) -> {
             parked.park(batch.connection(), left.stream(), left.version(), failure);
             return permit;
