@@ -369,7 +369,9 @@ final class DeliverySchedule {
     private void handle(String queue, Message<Happened> message, Transaction tx, SimulatedProcess process) {
         int tried = tries.merge(queue + " " + message.id(), 1, Integer::sum);
         if (tried > MOST_TRIES) ledger.violated(queue + " tried " + message.data() + " " + tried + " times");
-        if (sends.isFaultless() && tried > traffic.commitsOf(message.id()))
+        // A batch rolls back whole if another instance commits a copy of one of its messages first.
+        int mostTries = plan.batch() > 1 ? 1 + traffic.repeatedCommits() : traffic.commitsOf(message.id());
+        if (sends.isFaultless() && tried > mostTries)
             ledger.violated(queue + " ran its handler twice for " + message.data() + " without a fault");
         var before = triedAt.put(queue + " " + message.id(), simulation.now());
         if (before != null && letsHandlersEnd() && simulation.now() - before > LONGEST_BETWEEN_TRIES.toNanos())

@@ -114,6 +114,11 @@ final class Traffic {
         return commits.getOrDefault(id, 0);
     }
 
+    /** Returns how often callers have committed an id again. */
+    int repeatedCommits() {
+        return commits.values().stream().mapToInt(count -> count - 1).sum();
+    }
+
     /** Returns the id of a message that was sent more often than it was committed. */
     Optional<String> duplicate() {
         return sends.entrySet().stream()
