@@ -59,17 +59,18 @@ public final class Publishing {
             if (mustRoute && !message.exchange().isEmpty() && !holds(() -> registry.routes(name, message.routingKey())))
                 return unroutable(message);
             if (!holds(() -> registry.partitionsOf(topic) > 0)) registry.addTopics(List.of(topic));
-            // The others wait only so long for a stalled supervisor. A second is left for the clocks.
-            if (key != null)
-                cluster.registryLog()
-                        .refreshIfOlder(Supervisor.readsRegistryWithin(cluster).minusSeconds(1));
-            var placing =
-                    new Placing(registry.partitionsOf(topic), cluster.keyTypes().of(topic));
+            if (key != null && isRegistryStale()) cluster.registryLog().refresh();
+            var placing = placingOf(topic);
             if (!placing.equals(known.get(topic.id()))) {
                 awaitOtherInstances(topic);
                 known.put(topic.id(), placing);
             }
-            return send(Records.outgoing(message, key, name, placing.partitions(), placing.keyType()));
+            long began = System.nanoTime();
+            var verdict = send(Records.outgoing(message, key, name, placing.partitions(), placing.keyType()));
+            return key == null
+                    ? verdict
+                    : verdict.thenCompose(
+                            it -> it.equals(CONFIRMED) ? unlessMoved(topic, placing, began) : completedFuture(it));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return completedFuture(new PublishOutcome.NotSent("interrupted"));
@@ -78,6 +79,33 @@ public final class Publishing {
         } catch (IllegalArgumentException | ArithmeticException e) {
             return completedFuture(new PublishOutcome.Refused(Calls.reasonOf(e)));
         }
+    }
+
+    private Placing placingOf(Topic topic) {
+        return new Placing(registry.partitionsOf(topic), cluster.keyTypes().of(topic));
+    }
+
+    /** The others wait only so long for a stalled supervisor. A second is left for the clocks. */
+    private boolean isRegistryStale() {
+        return cluster.registryLog()
+                .isOlderThan(Supervisor.readsRegistryWithin(cluster).minusSeconds(1));
+    }
+
+    /**
+     * A record that arrives after its key has moved can be overtaken, because no consumer waits for it. Without a
+     * confirm, it goes to the new partition too, before its followers. The producer's thread must not read the registry.
+     */
+    private CompletionStage<PublishOutcome> unlessMoved(Topic topic, Placing placing, long began) {
+        var current = isRegistryStale()
+                ? CompletableFuture.runAsync(cluster.registryLog()::refresh, Thread::startVirtualThread)
+                : completedFuture(null);
+        return current.thenApply(read -> placing.equals(placingOf(topic)))
+                .exceptionally(failure -> false)
+                .thenApply(hasStayed -> hasStayed ? CONFIRMED : unknownSince(began));
+    }
+
+    private static PublishOutcome unknownSince(long began) {
+        return new PublishOutcome.Unknown(Duration.ofNanos(System.nanoTime() - began));
     }
 
     /** No key may move while another instance can still send its next message to the former partition. */
@@ -133,7 +161,7 @@ public final class Publishing {
                 verdict.complete(notSent(failure)); // it never reached the buffer
             else {
                 log.debug("no confirm, topic={}: {}", topic, Calls.reasonOf(failure));
-                verdict.complete(new PublishOutcome.Unknown(Duration.ofNanos(System.nanoTime() - began)));
+                verdict.complete(unknownSince(began));
             }
         });
 

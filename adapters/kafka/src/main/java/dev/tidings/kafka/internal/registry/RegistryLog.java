@@ -60,8 +60,9 @@ public final class RegistryLog {
         readAt = began;
     }
 
-    public void refreshIfOlder(Duration age) {
-        if (System.nanoTime() - readAt > age.toNanos()) refresh();
+    /** Returns whether the last read began longer ago. */
+    public boolean isOlderThan(Duration age) {
+        return System.nanoTime() - readAt > age.toNanos();
     }
 
     /** Writes entries, and returns when they can be read here. */

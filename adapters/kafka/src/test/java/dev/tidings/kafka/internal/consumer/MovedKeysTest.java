@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.internal.change.HostedService;
+import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.Logged;
 import dev.tidings.kafka.SharedKafka;
 import dev.tidings.kafka.internal.client.Calls;
@@ -13,6 +14,7 @@ import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Topology;
 import dev.tidings.testkit.contract.broker.BrokerSteps;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +29,16 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A topic that other programs write too grows from two partitions to three, so keys also move between the old ones. */
 @Tag("faults")
@@ -139,6 +145,53 @@ class MovedKeysTest {
         assertHandledInOrder(6);
     }
 
+    /** The consumers hold moved keys only for the records that were there at the move. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_send_that_stalls_while_keys_move_is_not_confirmed(boolean supervisorStalls) {
+        sendForeign(0, 1);
+        var first = start();
+        var second = start(SharedKafka.builder().producer(Map.of("interceptor.classes", Stall.class.getName())));
+        var message = BrokerSteps.message(topic, "rung", Stall.BODY);
+        var verdict = CompletableFuture.supplyAsync(
+                        () -> second.publish(message, "a", false), Thread::startVirtualThread)
+                .thenCompose(stage -> stage);
+        await().until(Stall.END::hasQueuedThreads);
+        var supervisor = supervisorStalls ? stallSupervisor(second) : new Semaphore(0);
+        try {
+            growTo(3);
+            BrokerSteps.declared(first, Topology.empty());
+            publish(first, 1, 2);
+            Stall.END.release();
+
+            assertThat(verdict.join()).isInstanceOf(PublishOutcome.Unknown.class);
+        } finally {
+            supervisor.release();
+        }
+        publish(second, 2, 3);
+    }
+
+    /** Holds a record after Tidings has chosen its partition. */
+    public static final class Stall implements ProducerInterceptor<byte[], byte[]> {
+        static final String BODY = "stalled";
+        static final Semaphore END = new Semaphore(0);
+
+        @Override
+        public ProducerRecord<byte[], byte[]> onSend(ProducerRecord<byte[], byte[]> record) {
+            if (Arrays.equals(record.value(), BODY.getBytes(UTF_8))) END.acquireUninterruptibly();
+            return record;
+        }
+
+        @Override
+        public void onAcknowledgement(RecordMetadata metadata, Exception exception) {}
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
+    }
+
     @Test
     void a_backlog_stays_in_order_across_two_growths() {
         sendForeign(0, 1);
@@ -189,9 +242,11 @@ class MovedKeysTest {
     }
 
     private Broker start() {
-        var broker = SharedKafka.builder()
-                .consumer(Map.of("auto.offset.reset", "earliest"))
-                .build();
+        return start(SharedKafka.builder());
+    }
+
+    private Broker start(KafkaBroker.Builder builder) {
+        var broker = builder.consumer(Map.of("auto.offset.reset", "earliest")).build();
         brokers.add(broker);
         broker.start();
         BrokerSteps.declared(
