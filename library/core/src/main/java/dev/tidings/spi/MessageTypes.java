@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.ReplyType;
+import dev.tidings.internal.text.Advice;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.util.Collection;
@@ -167,12 +168,17 @@ public final class MessageTypes {
         var name = dataClass.getSimpleName();
         boolean isAnnotated =
                 Stream.of(EventType.class, CommandType.class, ReplyType.class).anyMatch(dataClass::isAnnotationPresent);
-        return new ConfigurationException(dataClass.getName() + " is not registered. "
-                + (isAnnotated
-                        ? "Add it with Tidings.builder().types(" + name
-                                + ".class); with Spring, put it below the application's package."
-                        : "Declare it with Tidings.builder().event(EventClass.of(" + name
-                                + ".class, name)); with Spring, in tidings.events."));
+        var unknown = dataClass.getName() + " is not registered. ";
+        if (isAnnotated) return new ConfigurationException(unknown + Advice.register(name));
+        var declaration = Advice.either(
+                "with Tidings.builder().event(EventClass.of(" + name + ".class, name)).", "in tidings.events.");
+        return new ConfigurationException(unknown
+                + (dataClass.isRecord()
+                        ? "Give the record a name such as @EventType(\"order.placed\")"
+                                + Advice.either(", and add it with Tidings.builder().types(" + name + ".class)", "")
+                                + ". If you cannot change it, declare it "
+                        : "Make it a record with @EventType, or declare it ")
+                + declaration);
     }
 
     /** Returns all types, in no particular order. */

@@ -33,9 +33,11 @@ import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.DeclaredTypes;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
+import dev.tidings.internal.publish.UnroutedEvents;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEngine;
+import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.transaction.Messaging;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.internal.trouble.Lookout;
@@ -103,8 +105,9 @@ public final class Assembly {
         var history = newHistory();
         var listeners = newListeners(history);
         listeners.brokerChosen(ports.broker().system());
-        this.broker = ObservedBroker.of(ports.broker(), listeners, environment);
         var types = application.allTypes();
+        this.broker = ObservedBroker.of(
+                ports.broker(), Listeners.of(List.of(listeners, new UnroutedEvents(types))), environment);
         application.requireTypesFit(ports.format(), types);
         var declaredTypes = broker.adapterPort(DeclaredTypes.class);
         if (declaredTypes != null) declaredTypes.declare(types);
@@ -179,6 +182,7 @@ public final class Assembly {
             parts.add(Part.startedBy(projections::start)
                     .at(STOP_LOOPS, projections::stop)
                     .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
+        parts.add(Part.startedBy(() -> StartSummary.log(source, broker.system(), housekeeping.description())));
         // A simulated process has no JVM of its own.
         if (application.hasWork() && environment.equals(Environment.system())) parts.add(keepAlive());
         this.lifecycle = new Lifecycle(parts, settings.drainTimeout(), environment);
@@ -303,8 +307,7 @@ public final class Assembly {
      * @throws ConfigurationException without a store
      */
     public Store storeFor(String what) {
-        if (store == null)
-            throw new ConfigurationException(what + " need a store. Add one: Tidings.builder().store(…).");
+        if (store == null) throw new ConfigurationException(what + " need a store. " + Advice.addStore());
         return requireNonNull(store);
     }
 

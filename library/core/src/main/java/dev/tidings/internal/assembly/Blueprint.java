@@ -10,6 +10,7 @@ import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.saga.SagaEngine;
+import dev.tidings.internal.text.Advice;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -135,6 +136,6 @@ public record Blueprint(Ports ports, Application application, Observers observer
             boolean failFast) {}
 
     static ConfigurationException needsStore(String what) {
-        return new ConfigurationException(what + " needs a store. Add one: Tidings.builder().store(…).");
+        return new ConfigurationException(what + " needs a store. " + Advice.addStore());
     }
 }

@@ -56,6 +56,7 @@ final class Housekeeping {
     private final @Nullable Store store;
     private final List<Subscription> subscriptions;
     private final Parts parts;
+    private final ServiceDescription description;
     private final Housekeeper housekeeper;
     private final @Nullable ServiceRecorder recorder;
     private final @Nullable TrendReporter trends;
@@ -86,7 +87,7 @@ final class Housekeeping {
         this.subscriptions = subscriptions;
         this.parts = parts;
 
-        var description = new ServiceDescription(subscriptions, application.sagas(), application.namedTypes());
+        this.description = new ServiceDescription(subscriptions, application.sagas(), application.namedTypes());
         this.recorder = newRecorder(description);
         this.trends = recorder == null ? null : newTrends(name);
         this.housekeeper = new Housekeeper(environment);
@@ -122,6 +123,10 @@ final class Housekeeping {
     @Nullable
     ChangeWatch changes() {
         return changes;
+    }
+
+    ServiceDescription description() {
+        return description;
     }
 
     Lookout lookout() {

@@ -15,6 +15,7 @@ import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.monitoring.Listeners;
 import dev.tidings.internal.monitoring.MessageCounts;
+import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -110,13 +111,13 @@ public final class Consumers {
             if (subscription.handlers().takesLists()) warnOfShortLists(subscription, parts);
             if (subscription.isOrdered() && parts.unhandled() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
-                        + " is ordered and needs a store for messages that wait. Add one: Tidings.builder().store(…).");
+                        + " is ordered and needs a store for messages that wait. " + Advice.addStore());
             warnOfSeveralSources(subscription, parts.broker());
             warnOfMissingSubjects(subscription);
             requireFitForMove(subscription, parts);
             if (!subscription.answers().isEmpty() && parts.answers() == null)
                 throw new ConfigurationException("Subscription " + subscription.queue()
-                        + " answers commands and needs a store for the answers. Add one: Tidings.builder().store(…).");
+                        + " answers commands and needs a store for the answers. " + Advice.addStore());
         }
         var memory = parts.inbox() == null
                 ? null

@@ -102,6 +102,11 @@ public final class ServiceDescription {
         return List.copyOf(queues);
     }
 
+    /** Returns the names of the types that the application declares, but for those that it only reads. */
+    public List<String> declaredTypes() {
+        return declared.stream().map(MessageType::name).toList();
+    }
+
     List<SagaStep> steps() {
         return List.copyOf(steps);
     }

@@ -3,6 +3,7 @@ package dev.tidings.internal.eventstore;
 import dev.tidings.Backoff;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.text.HiddenTexts;
+import dev.tidings.internal.text.NewCauses;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.EventLog.EventRecord;
 import java.time.Duration;
@@ -18,6 +19,7 @@ final class EventAttempts {
 
     private static final Logger log = LoggerFactory.getLogger(Projection.class);
 
+    private final NewCauses causes = new NewCauses();
     private final String shard;
     private final Backoff retry;
     private final Environment environment;
@@ -45,6 +47,8 @@ final class EventAttempts {
                 event.stream(),
                 attempts,
                 HiddenTexts.without(failure, failure.toString()));
+        var frames = causes.framesOf(failure);
+        if (frames != null) log.warn("{}: new cause of failure: {}", shard, frames);
         var delay = retry.after(attempts, environment.random());
         lastFailure = delay.isEmpty() ? failure : null;
         retryAt = environment.nanoTime() + delay.orElse(Duration.ZERO).toNanos();

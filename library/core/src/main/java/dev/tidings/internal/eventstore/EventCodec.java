@@ -10,6 +10,7 @@ import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.TimeOrderedIds;
+import dev.tidings.internal.text.Advice;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
@@ -118,8 +119,8 @@ final class EventCodec {
         var type = types.named(content.type());
         if (type == null)
             throw new ConfigurationException("Event " + stored.version() + " of stream " + stored.stream()
-                    + " has the type " + content.type() + ", which is not registered. Add its record with"
-                    + " Tidings.builder().types(…), and keep it as long as there are such events.");
+                    + " has the type " + content.type() + ", which is not registered. Keep its record as long as there"
+                    + " are such events. " + Advice.register("…"));
         EventEngine.requireRecord(type);
         Record data = reading.decodeData(content.data(), type, content.dataschema());
         var from =

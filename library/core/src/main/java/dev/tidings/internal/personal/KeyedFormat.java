@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
+import dev.tidings.internal.text.Advice;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
@@ -69,7 +70,8 @@ public final class KeyedFormat implements MessageFormat {
             if (isPersonal && stored != null && masterKeys.isEmpty())
                 throw new ConfigurationException(type.name()
                         + " has personal data, and there is no master key to encrypt it. Make one with `openssl rand -base64 32`,"
-                        + " and set tidings.personal-data.master-keys, or Tidings.builder().masterKeys(…).");
+                        + " and set "
+                        + Advice.either("Tidings.builder().masterKeys(…).", "tidings.personal-data.master-keys."));
         }
         var masters = masterKeys.isEmpty() ? null : new MasterKeys(masterKeys);
         var keys = stored == null || masters == null ? null : new Keys(stored, masters, new ErasureTrial(format));
@@ -154,8 +156,10 @@ public final class KeyedFormat implements MessageFormat {
         if (!PersonalComponent.isIn(record)) return format;
         if (keys == null)
             throw new ConfigurationException(
-                    record.getName()
-                            + " has personal data. Writing it needs a store and a master key: Tidings.builder().store(…).masterKeys(…).");
+                    record.getName() + " has personal data. Writing it needs a store and a master key: "
+                            + Advice.either(
+                                    "Tidings.builder().store(…).masterKeys(…).",
+                                    "a DataSource, and tidings.personal-data.master-keys."));
         var connection = transaction;
         if (connection == null)
             throw new ConfigurationException(

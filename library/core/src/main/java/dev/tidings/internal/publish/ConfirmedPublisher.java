@@ -9,6 +9,7 @@ import dev.tidings.TidingsException;
 import dev.tidings.UnconfirmedException;
 import dev.tidings.UnroutableException;
 import dev.tidings.internal.publish.MessageFactory.Routed;
+import dev.tidings.internal.text.Advice;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.PendingMessage;
@@ -79,7 +80,7 @@ public final class ConfirmedPublisher implements Publisher, PublishStrategy {
 
     private static ConfigurationException withoutOutbox() {
         return new ConfigurationException(
-                "Scheduling a message needs an outbox. Give the builder a store: Tidings.builder().store(…).");
+                "Scheduling a message needs an outbox, which a store has. " + Advice.addStore());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.tidings.ReplyType;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.monitoring.HandlerWatch;
+import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Recurrences;
@@ -46,8 +47,7 @@ public final class RecurringEngine {
 
     private static Recurrences positions(@Nullable Store store, String name) {
         if (store == null)
-            throw new ConfigurationException(
-                    "Recurring message " + name + " needs a store. Add one: Tidings.builder().store(…).");
+            throw new ConfigurationException("Recurring message " + name + " needs a store. " + Advice.addStore());
         var positions = store.recurrences();
         if (positions == null)
             throw new ConfigurationException("Recurring message " + name + " needs a store that keeps its position."

@@ -1,6 +1,8 @@
 package dev.tidings.internal.consumer.failure;
 
+import dev.tidings.RetryAfter;
 import dev.tidings.StoreException;
+import dev.tidings.Subscription;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.consumer.concurrency.Stopping;
 import dev.tidings.internal.consumer.intake.InboundMessage;
@@ -11,6 +13,7 @@ import dev.tidings.internal.consumer.pipeline.NotBegunException;
 import dev.tidings.internal.consumer.pipeline.OtherVersionException;
 import dev.tidings.internal.retention.ForgottenException;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.text.NewCauses;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.InvalidMessageException;
@@ -18,6 +21,8 @@ import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.store.Failure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decides what follows a failed attempt. Thread-safe. */
 public final class FailureClassifier {
@@ -42,6 +47,9 @@ public final class FailureClassifier {
     /** The first time, another message may have killed the process. The second time, this one ran alone. */
     private static final int DEATHS_ALONE = 2;
 
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    private final NewCauses causes = new NewCauses();
     private final RetryPolicy policy;
     private final boolean comesBack;
     private final RepeatedFailures repeated;
@@ -119,6 +127,7 @@ public final class FailureClassifier {
                 || policy.after(failure, attempts, environment.random()).isPresent())
             return postponed(symptom, failure);
         repeated.forget(attempt);
+        logIfNew(attempt, failure);
         return dead(FailureReport.deadLetter(attempts, HANDLER_FAILED, FailureReport.detailOf(failure), failure));
     }
 
@@ -146,7 +155,17 @@ public final class FailureClassifier {
                 FailureReport.later(attempt, failure, Duration.ofNanos((long) (grown * share))));
     }
 
+    private void logIfNew(Attempt attempt, Throwable failure) {
+        var frames = failure instanceof RetryAfter ? null : causes.framesOf(failure);
+        if (frames != null)
+            log.warn(
+                    "new cause of failure, queue={}: {}",
+                    attempt.message().incoming().queue(),
+                    frames);
+    }
+
     private AttemptOutcome retry(Attempt attempt, Throwable failure) {
+        logIfNew(attempt, failure);
         if (failure instanceof HandlerTimeoutException) attempt.permit().failed(failure);
         var after = attempt.permit().counts()
                 ? policy.after(failure, attempt.number(), environment.random())
