@@ -29,7 +29,12 @@
     <module>adapters/micrometer</module>
     <module>adapters/opentelemetry</module>
     <module>adapters/resilience4j</module>
+    <module>spring/spring-boot</module>
+    <module>spring/spring-boot-starter-postgres</module>
+    <module>spring/spring-boot-starter-rabbitmq</module>
+    <module>spring/spring-boot-starter-kafka</module>
     <module>spring/spring-boot-starter</module>
+    <module>spring/spring-boot-dev</module>
     <module>spring/spring-boot-test</module>
     <module>operator/operations</module>
     <module>operator/console</module>
@@ -56,6 +61,8 @@
     <opentelemetry.version>1.62.0</opentelemetry.version>
     <micrometer.version>1.17.2</micrometer.version>
     <jackson.version>3.2.4</jackson.version>
+    <!-- The version of Spring Boot 4. Jackson 3.2 needs newer annotations than Spring Boot 3.5 chooses. -->
+    <jackson-of-boot.version>3.1.9</jackson-of-boot.version>
     <jackson-annotations.version>2.22.0</jackson-annotations.version>
     <itu.version>1.15.0</itu.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -520,7 +527,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <outputDirectory>${maven.multiModuleProjectDirectory}/site/target</outputDirectory>
-              <skippedModules>tidings-console,tidings-operations,tidings-fixtures,tidings-kafka-server</skippedModules>
+              <skippedModules>tidings-console,tidings-operations,tidings-spring-boot-dev,tidings-fixtures,tidings-kafka-server</skippedModules>
               <doctitle>Tidings API</doctitle>
               <windowtitle>Tidings API</windowtitle>
               <header><![CDATA[<a href="{@docRoot}/../index.html" style="color: #fff">Manual</a>]]></header>

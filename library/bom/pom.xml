@@ -90,7 +90,32 @@
       </dependency>
       <dependency>
         <groupId>dev.tidings</groupId>
+        <artifactId>tidings-spring-boot</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
+        <artifactId>tidings-spring-boot-starter-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
+        <artifactId>tidings-spring-boot-starter-rabbitmq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
+        <artifactId>tidings-spring-boot-starter-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
         <artifactId>tidings-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
+        <artifactId>tidings-spring-boot-dev</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

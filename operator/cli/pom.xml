@@ -277,7 +277,7 @@
                   <excludes>
                     <exclude>dev.tidings:tidings-shop</exclude>
                     <exclude>dev.tidings:tidings-e2e</exclude>
-                    <exclude>dev.tidings:tidings-spring-boot-starter</exclude>
+                    <exclude>dev.tidings:tidings-spring-boot</exclude>
                     <exclude>dev.tidings:tidings-embedded:*:*:compile</exclude>
                     <exclude>dev.tidings:tidings-embedded:*:*:runtime</exclude>
                   </excludes>

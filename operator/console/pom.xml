@@ -22,6 +22,11 @@
       <artifactId>tidings-operations</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-rabbitmq</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>gg.jte</groupId>
       <artifactId>jte-runtime</artifactId>
       <version>${jte.version}</version>

@@ -24,6 +24,7 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-rabbitmq</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
@@ -33,6 +34,7 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

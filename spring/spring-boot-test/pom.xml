@@ -42,7 +42,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>
-      <artifactId>tidings-spring-boot-starter</artifactId>
+      <artifactId>tidings-spring-boot</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>

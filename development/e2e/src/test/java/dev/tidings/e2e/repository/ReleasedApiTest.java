@@ -37,7 +37,8 @@ class ReleasedApiTest {
     @ParameterizedTest
     @MethodSource("releasedModules")
     void programs_written_against_a_release_still_compile_and_link(Path frozen) throws IOException {
-        var module = frozen.getFileName().toString().replace(".txt", "");
+        // The starter brings the module that has its classes.
+        var module = frozen.getFileName().toString().replaceFirst("(-starter)?\\.txt", "");
         assertThat(ApiTypes.modules()).as("the modules of the BOM").contains(module);
         var released = ApiPromises.parse(Files.readAllLines(frozen));
         assertThat(released.types()).isNotEmpty();

@@ -58,8 +58,8 @@ final class KeptConnection implements AutoCloseable {
 
     private void replaceIfPossible(Connection old) throws SQLException, InterruptedException {
         if (successor == null)
-            successor =
-                    CompletableFuture.supplyAsync(() -> DatabaseOutage.ask(this::connect), Thread::startVirtualThread);
+            successor = CompletableFuture.supplyAsync(
+                    () -> DatabaseOutage.ask(this::connect), Thread.ofVirtual().name("tidings-connect")::start);
         try {
             connection = successor.get(20, TimeUnit.MILLISECONDS);
             successor = null;

@@ -1,0 +1,47 @@
+package dev.tidings.spring.dev;
+
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Gives Boot's {@code DataSourceProperties} a database if the application has none. That bean is created after Docker
+ * Compose and Testcontainers have added theirs, and never by ahead-of-time processing. This class defines no bean, so
+ * generated code does not refer to it.
+ */
+final class Development implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    private static final Logger log = LoggerFactory.getLogger(Development.class);
+
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        boolean isTest = StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("org.springframework.test.")));
+        context.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                // Its package differs between the versions of Boot.
+                if (name.matches("spring\\.datasource-org\\.springframework\\.boot\\..*\\.DataSourceProperties"))
+                    provideDatabase(bean, context, isTest);
+                return bean;
+            }
+        });
+    }
+
+    private static void provideDatabase(Object properties, ConfigurableApplicationContext context, boolean isTest) {
+        var reason = ConfiguredDatabase.signIn(context);
+        if (reason != null) {
+            log.info("no database for development starts, because {}", reason);
+            return;
+        }
+        var application = context.getEnvironment().getProperty("spring.application.name", "application");
+        var login = isTest ? Servers.newDatabase() : Servers.keptDatabase(application);
+        new BeanWrapperImpl(properties)
+                .setPropertyValues(Map.of("url", login.url(), "username", login.user(), "password", login.password()));
+        if (!isTest) context.addApplicationListener(new DevelopmentConsole(context));
+    }
+}

@@ -1,0 +1,216 @@
+package dev.tidings.spring.dev;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.Publisher;
+import dev.tidings.Tidings;
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.spi.Broker;
+import dev.tidings.spring.dev.Harbour.ShipSighted;
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
+
+@ExtendWith(OutputCaptureExtension.class)
+class DevelopmentTest {
+
+    private static final String STARTED = "one for development has started";
+    private static final String NOWHERE = "jdbc:postgresql://127.0.0.1:1/nowhere";
+
+    private static SpringApplicationBuilder application() {
+        return new SpringApplicationBuilder(Harbour.class)
+                .properties("spring.application.name=harbour", "tidings.subscriptions.[pilot.queue].retry.attempts=1");
+    }
+
+    @Test
+    void the_starter_chooses_its_transport_and_the_database_keeps_its_rows() {
+        var table = "kept_" + UUID.randomUUID().toString().replace('-', '_');
+        try (var context = application().run()) {
+            assertThat(context.getBean(Broker.class).system()).isEqualTo("postgresql");
+            context.getBean(JdbcClient.class)
+                    .sql("create table " + table + " ()")
+                    .update();
+        }
+        try (var context = application().run()) {
+            assertThat(context.getBean(JdbcClient.class)
+                            .sql("drop table " + table)
+                            .update())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void the_console_shows_and_replays_a_dead_letter_after_its_login(CapturedOutput output) throws Exception {
+        try (var context = application().run();
+                var browser = HttpClient.newBuilder()
+                        .cookieHandler(new CookieManager())
+                        .followRedirects(HttpClient.Redirect.ALWAYS)
+                        .build()) {
+            var ship = UUID.randomUUID().toString();
+            long letter = park(ship, context);
+            var link = URI.create(first("Tidings console: (\\S+)", output.getOut()));
+            var page = link.resolve("/failed/tidings/" + letter);
+            assertThat(link.getHost()).isEqualTo("127.0.0.1");
+            assertThat(get(browser, page)).doesNotContain(ship);
+
+            get(browser, link);
+            var shown = get(browser, page);
+            assertThat(shown).contains("no berth for " + ship);
+            var harbour = context.getBean(Harbour.class);
+            harbour.isFull = false;
+            post(browser, URI.create(page + "/replay"), field("token", shown) + "&" + field("version", shown));
+
+            await().until(() -> harbour.isMoored);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.datasource.url=" + NOWHERE,
+                "spring.datasource.url=",
+                "spring.datasource.url=${UNSET_DATABASE}",
+                "spring.datasource.uri=" + NOWHERE,
+                "spring.datasource.hikari.jdbc-url=" + NOWHERE,
+                "spring.datasource.username=shop",
+                "spring.flyway.url=" + NOWHERE
+            })
+    void no_database_starts_in_place_of_one_that_a_property_names(String property, CapturedOutput output) {
+        assertStartsNone(application().properties(property), property.split("=", 2)[0] + " is set", output);
+    }
+
+    @Test
+    void a_variable_of_the_environment_counts_too(CapturedOutput output) {
+        var variables = new SystemEnvironmentPropertySource(
+                "test-systemEnvironment", Map.<String, Object>of("SPRING_DATASOURCE_URL", NOWHERE));
+
+        assertStartsNone(
+                application()
+                        .initializers(context ->
+                                context.getEnvironment().getPropertySources().addFirst(variables)),
+                "spring.datasource.url is set",
+                output);
+    }
+
+    @Test
+    void no_database_starts_beside_an_own_data_source(CapturedOutput output) {
+        assertStartsNone(
+                application()
+                        .initializers((GenericApplicationContext context) ->
+                                context.registerBean("own", DataSource.class, () -> {
+                                    var pool = new HikariDataSource();
+                                    pool.setJdbcUrl(NOWHERE);
+                                    return pool;
+                                })),
+                "the application has the bean own",
+                output);
+    }
+
+    /** Docker Compose and {@code @ServiceConnection} define such a bean. */
+    @Test
+    void connection_details_win(CapturedOutput output) {
+        var login = Servers.newDatabase();
+        var details = new JdbcConnectionDetails() {
+            @Override
+            public String getJdbcUrl() {
+                return login.url();
+            }
+
+            @Override
+            public String getUsername() {
+                return login.user();
+            }
+
+            @Override
+            public String getPassword() {
+                return login.password();
+            }
+        };
+
+        try (var context = application()
+                .initializers((GenericApplicationContext each) ->
+                        each.registerBean("details", JdbcConnectionDetails.class, () -> details))
+                .run()) {
+            assertThat(context.getBean(JdbcClient.class)
+                            .sql("select current_database()")
+                            .query(String.class)
+                            .single())
+                    .startsWith("test_");
+        }
+        assertThat(output.getAll()).doesNotContain(STARTED, "Tidings console");
+    }
+
+    private static void assertStartsNone(SpringApplicationBuilder application, String reason, CapturedOutput output) {
+        var unused = catchThrowable(
+                () -> application.properties("tidings.enabled=false").run().close());
+
+        assertThat(output.getAll())
+                .contains("no database for development starts, because " + reason)
+                .doesNotContain(STARTED);
+    }
+
+    private static long park(String ship, ConfigurableApplicationContext context) {
+        var letters = context.getBean(Tidings.class).deadLetters();
+        long before = letters.count(UnhandledFilter.ALL);
+        context.getBean(TransactionOperations.class)
+                .executeWithoutResult(status -> context.getBean(Publisher.class).publish(new ShipSighted(ship)));
+        await().until(() -> letters.count(UnhandledFilter.ALL) > before);
+        return context.getBean(JdbcClient.class)
+                .sql("select max(id) from tidings.unhandled")
+                .query(Long.class)
+                .single();
+    }
+
+    private static String field(String name, String page) {
+        return name + "=" + URLEncoder.encode(first("name=\"" + name + "\" value=\"([^\"]*)", page), UTF_8);
+    }
+
+    private static String first(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private static String get(HttpClient browser, URI page) throws IOException, InterruptedException {
+        return browser.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+
+    private static void post(HttpClient browser, URI action, String form) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(action)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .header("Origin", "http://" + action.getAuthority())
+                .POST(HttpRequest.BodyPublishers.ofString(form))
+                .build();
+        assertThat(browser.send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
+                .isEqualTo(200);
+    }
+}

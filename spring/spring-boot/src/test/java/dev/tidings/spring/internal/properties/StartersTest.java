@@ -1,0 +1,53 @@
+package dev.tidings.spring.internal.properties;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tidings.spring.TidingsAutoConfiguration;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+class StartersTest {
+
+    @TempDir
+    private Path jars;
+
+    @Test
+    void the_only_starter_chooses_the_transport_unless_a_property_does() throws IOException {
+        var application = with("kafka");
+
+        application.run(
+                context -> assertThat(context).getFailure().hasMessageContaining("spring.kafka.bootstrap-servers"));
+        application
+                .withPropertyValues("tidings.broker.type=postgres")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("has no DataSource"));
+    }
+
+    /** A library may bring a second starter, which must not move a service on RabbitMQ. */
+    @Test
+    void two_starters_need_the_property() throws IOException {
+        with("postgres", "rabbitmq")
+                .withPropertyValues("spring.rabbitmq.host=127.0.0.1")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContaining("tidings.broker.type is not set")
+                        .hasMessageContaining("postgres and rabbitmq"));
+    }
+
+    private ApplicationContextRunner with(String... starters) throws IOException {
+        var markers = Files.createDirectories(jars.resolve("META-INF/tidings"));
+        for (var each : starters) Files.createFile(markers.resolve("starter-" + each));
+        return new ApplicationContextRunner()
+                .withClassLoader(new URLClassLoader(
+                        new URL[] {jars.toUri().toURL()}, getClass().getClassLoader()))
+                .withInitializer(context -> StarterDefaults.addTo(context.getEnvironment()))
+                .withConfiguration(AutoConfigurations.of(TidingsAutoConfiguration.class))
+                .withPropertyValues("spring.application.name=harbour");
+    }
+}
