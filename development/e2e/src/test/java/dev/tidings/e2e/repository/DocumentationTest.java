@@ -182,8 +182,9 @@ class DocumentationTest {
         for (var place : List.of(
                 "development/e2e/src/test",
                 "library/testkit/src/test",
-                "spring/spring-boot-starter/src/test",
+                "spring/spring-boot/src/test",
                 "spring/spring-boot-test/src/test",
+                "development/e2e/src/test/resources/modulith/new/src/main",
                 "shop/src/test",
                 "shop/src/main"))
             for (var source : files(ROOT.resolve(place).resolve("java"), ".java"))

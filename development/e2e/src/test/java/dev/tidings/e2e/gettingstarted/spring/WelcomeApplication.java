@@ -4,9 +4,7 @@ package dev.tidings.e2e.gettingstarted.spring;
 import dev.tidings.EventType;
 import dev.tidings.Publisher;
 import dev.tidings.Subject;
-import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.spring.Subscribe;
-import java.nio.file.Path;
 import java.util.UUID;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -25,26 +23,8 @@ public class WelcomeApplication {
 
     public record NewUser(String email, String name) {}
 
-    /** Starts a database in this process. With your own, set the properties in application.yml instead. */
     public static void main(String[] args) {
-        var database = EmbeddedDatabase.at(Path.of("data", "database")).start();
-        SpringApplication.getShutdownHandlers().add(database::close);
-        try {
-            SpringApplication.run(WelcomeApplication.class, settings(database));
-        } catch (RuntimeException e) {
-            database.close();
-            throw e;
-        }
-    }
-
-    static String[] settings(EmbeddedDatabase database) {
-        return new String[] {
-            "--spring.application.name=welcome",
-            "--tidings.broker.type=postgres",
-            "--spring.datasource.url=" + database.jdbcUrl(),
-            "--spring.datasource.username=" + database.user(),
-            "--spring.datasource.password=" + database.password()
-        };
+        SpringApplication.run(WelcomeApplication.class, args);
     }
 
     @RestController

@@ -1,0 +1,3 @@
+package com.acme.orders;
+
+public record OrderCompleted(String orderId) {}

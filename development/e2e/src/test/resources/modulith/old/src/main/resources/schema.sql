@@ -1,0 +1,1 @@
+create table if not exists effect (module text, order_id text);
