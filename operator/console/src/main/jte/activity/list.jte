@@ -9,21 +9,21 @@
 @template.layout(view = view, title = "Activity", content = @`
   @template.ui.head(title = "Activity", lead = "How far the bulk jobs are, and who did what.", actions = isLive ? null : @`@template.ui.loaded(view = view)`)
   @template.ui.filter(action = "activity", active = model.isFiltered() || !view.query("service").isEmpty(), content = @`
-    @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
+    @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services(), naming = view::nameOf)
     @template.ui.field(name = "who", label = "Who", value = view.query("who"))
     @template.ui.field(name = "what", label = "Action", value = view.query("what"), placeholder = "dlq replay")
     @template.ui.field(name = "about", label = "About", value = view.query("about"), placeholder = "part of the text")
     @template.ui.ages(view = view, younger = "Done in the last")
   `)
   @template.ui.live(view = view, seconds = model.isMoving() ? 2 : 5, active = isLive, content = @`
-    @template.ui.outages(outages = model.outages())
+    @template.ui.outages(view = view, outages = model.outages())
     @if(!model.jobs().isEmpty())
       @template.ui.card(id = "jobs", title = "Bulk jobs", hint = "Unfinished first", content = @`
         @template.ui.table(label = "Bulk jobs", head = @`<th>Job</th><th>Service</th><th>State</th><th>Progress</th><th class="number">Failed again</th><th>Started</th>`, content = @`
           @for(var job : model.jobs())
             <tr id="job-${job.service()}-${job.id().toString()}">
               <th scope="row" class="wrap"><a href="${JobWords.address(job)}">${JobWords.title(job)}</a><span class="sub clamp">${job.hold() == null ? job.about() : job.hold().text()}</span></th>
-              <td>${job.service()}</td>
+              <td>@template.ui.service(view = view, name = job.service())</td>
               <td>@template.ui.badge(tone = JobWords.tone(job), text = JobWords.state(job))</td>
               <td><div class="activity-bar">@template.ui.progress(label = "Progress", value = job.progress().percent(), max = 100, tone = JobWords.tone(job))<span>${job.progress().percent()}%</span></div></td>
               <td class="number">@if(job.progress().failedAgain() > 0)${Formats.number(job.progress().failedAgain())}@endif</td>

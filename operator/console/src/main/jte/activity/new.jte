@@ -6,7 +6,7 @@
 @template.layout(view = view, title = title, content = @`
   <%-- The count stores its set, so it is a POST. The page sends it at once, and shows the answer in its place. --%>
   <div id="job" class="stack" hx-post="activity/new" hx-include="#count-form" hx-trigger="load" hx-select="#job" hx-swap="outerHTML" hx-disinherit="*">
-    @template.ui.head(title = title, lead = "In " + model.service().name() + ": " + model.about(), parent = "Failed messages", parentHref = view.link("failed", "service", model.service().name()))
+    @template.ui.head(title = title, lead = "In " + view.nameOf(model.service().name()) + ": " + model.about(), parent = "Failed messages", parentHref = view.link("failed", "service", model.service().name()))
     <div class="activity-question">
       @template.ui.card(content = @`
         @template.ui.form(view = view, action = "activity/new", id = "count-form", content = @`

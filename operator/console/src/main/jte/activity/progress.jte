@@ -10,7 +10,7 @@
 !{var isReplay = job.verb() == Verb.REPLAY;}
 !{var address = JobWords.address(job);}
 !{var tone = JobWords.tone(job);}
-@template.ui.head(title = JobWords.title(job), lead = "In " + job.service() + ": " + job.about(), parent = "Activity", parentHref = "activity", badges = @`@template.ui.badge(tone = tone, text = JobWords.state(job))`, actions = @`
+@template.ui.head(title = JobWords.title(job), lead = "In " + view.nameOf(job.service()) + ": " + job.about(), parent = "Activity", parentHref = "activity", badges = @`@template.ui.badge(tone = tone, text = JobWords.state(job))`, actions = @`
   @if(job.state() == Job.State.STOPPED)
     <div id="may-continue">@template.ui.confirm(view = view, id = "continue", action = address + "/continue", button = "Continue", style = "primary", title = "Continue with " + Formats.plural(progress.remaining(), "dead letter") + "?", content = @`
       <p>The job goes on with the messages that it has not taken yet.@if(isReplay) It tries a few of them first.@endif</p>

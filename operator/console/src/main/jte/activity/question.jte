@@ -7,7 +7,7 @@
 !{var job = page.job();}
 !{var isReplay = job.verb() == Verb.REPLAY;}
 !{var address = JobWords.address(job);}
-@template.ui.head(title = JobWords.title(job), lead = "In " + job.service() + ": " + job.about(), parent = "Failed messages", parentHref = JobWords.letters(job))
+@template.ui.head(title = JobWords.title(job), lead = "In " + view.nameOf(job.service()) + ": " + job.about(), parent = "Failed messages", parentHref = JobWords.letters(job))
 @if(job.state() == Job.State.CANCELLED)
   @template.ui.empty(title = "This job was never started", icon = "info", content = @`Nothing was changed.`)
 @elseif(job.state() == Job.State.COUNTING)

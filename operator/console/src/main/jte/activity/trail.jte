@@ -12,7 +12,7 @@
       <td class="number">${Formats.number(entry.count())}</td>
       <td class="wrap activity-why">${action.why()}</td>
       <td class="wrap"><a class="activity-who" href="${view.link("activity", "who", action.who())}">${action.who()}</a></td>
-      <td>${entry.place().service()}</td>
+      <td>@template.ui.service(view = view, name = entry.place().service())</td>
       <td class="nowrap">@template.ui.time(view = view, at = entry.place().at())</td>
     </tr>
   @endfor

@@ -7,10 +7,10 @@
 !{var sample = model.sample();}
 @template.layout(view = view, title = "Contracts", content = @`@template.sample.live(view = view, sample = sample, content = @`
   @template.ui.head(title = "Contracts", lead = "The types of messages, who publishes them, and which version each reader expects.", actions = @`@template.sample.age(view = view, sample = sample)`)
-  @template.ui.outages(outages = sample.outages())
+  @template.ui.outages(view = view, outages = sample.outages())
   @if(!sample.types().isEmpty())
     @template.ui.filter(action = "contracts", active = model.isFiltered(), content = @`
-      @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
+      @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services(), naming = view::nameOf)
       @template.ui.field(name = "type", label = "Type contains", value = view.query("type"))
     `)
   @endif
@@ -26,8 +26,8 @@
           <tr data-type="${use.type()}">
             <th scope="row"><a href="${view.link("contracts/type", "type", use.type())}">${use.type()}</a></th>
             <td class="muted">${use.kind() == null ? "unknown" : use.kind()}</td>
-            <td class="wrap">@if(use.publishers().isEmpty())<span class="muted">nobody known</span>@else${String.join(", ", ContractsPage.publishers(use))}@endif</td>
-            <td class="wrap">@if(use.readers().isEmpty())<span class="muted">nobody known</span>@else${String.join(", ", ContractsPage.readers(use))}@endif</td>
+            <td class="wrap">@if(use.publishers().isEmpty())<span class="muted">nobody known</span>@else@template.ui.services(view = view, names = ContractsPage.publishers(use))@endif</td>
+            <td class="wrap">@if(use.readers().isEmpty())<span class="muted">nobody known</span>@else@template.ui.services(view = view, names = ContractsPage.readers(use))@endif</td>
             <td>@if(!versions.isEmpty())<span class="row">@for(var version : versions)@template.ui.badge(tone = versions.size() > 1 ? Tone.INFO : Tone.NEUTRAL, text = version) @endfor</span>@elseif(!use.readers().isEmpty())<span class="muted">not announced</span>@endif</td>
           </tr>
         @endfor

@@ -8,11 +8,11 @@
 @template.layout(view = view, title = status.name(), content = @`
   @template.ui.live(view = view, seconds = model.isRetrying() ? 2 : 5, content = @`
     @template.ui.head(title = status.name(), parent = "Events", parentHref = "events",
-      lead = "A projection of " + model.service() + (status.isLive() ? ". This version is live: readers see its tables." : ". This version is not live: readers do not see its tables."),
+      lead = "A projection of " + view.nameOf(model.service()) + (status.isLive() ? ". This version is live: readers see its tables." : ". This version is not live: readers do not see its tables."),
       badges = @`@template.ui.badge(tone = condition.tone(), text = condition.word())`)
-    @template.events.holdUp(service = model.service(), open = model.report().holdUp())
+    @template.events.holdUp(view = view, service = model.service(), open = model.report().holdUp())
     @if(projection.isStopped())
-      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>No instance runs this projection, or its handler hangs.</strong> Events and retries wait. Start ${model.service()}, or see its log. If the projection is gone for good, the command <code>events retire</code> removes it.`)
+      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>No instance runs this projection, or its handler hangs.</strong> Events and retries wait. Start ${view.nameOf(model.service())}, or see its log. If the projection is gone for good, the command <code>events retire</code> removes it.`)
     @endif
     <div class="stats">
       @template.ui.stat(label = "Lag", value = projection.lag().isZero() ? "none" : Formats.age(projection.lag()), tone = projection.isBehind() && status.isLive() ? Tone.WARNING : Tone.NEUTRAL, hint = "age of its oldest waiting event")
@@ -69,7 +69,7 @@
     `)
     @if(model.versions().size() > 1)
       @template.ui.card(title = "Versions", id = "versions", hint = "The command “events switch” compares two versions, and makes the other one live.", content = @`
-        @template.events.projections(label = "Versions", rows = model.versions())
+        @template.events.projections(view = view, label = "Versions", rows = model.versions())
       `)
     @endif
     @template.ui.card(title = "Details", id = "facts", content = @`

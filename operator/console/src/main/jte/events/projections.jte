@@ -2,6 +2,7 @@
 @import dev.tidings.console.web.*
 @import dev.tidings.operations.event.ProjectionReport
 @import java.util.List
+@param View view
 @param String label
 @param List<EventsPage.Row> rows
 @template.ui.table(label = label, head = @`
@@ -10,7 +11,7 @@
   @for(var row : rows)
     !{var projection = row.projection(); var status = projection.status(); var condition = Condition.of(projection); var address = EventRoutes.projectionAddress(row.service(), status.name());}
     <tr>
-      <th scope="row"><a href="${address}">${status.name()}</a><span class="sub">${status.isLive() ? "live" : "not live"} · ${row.service()}</span></th>
+      <th scope="row"><a href="${address}">${status.name()}</a><span class="sub">${status.isLive() ? "live" : "not live"} · @template.ui.service(view = view, name = row.service())</span></th>
       <td>@template.ui.badge(tone = condition.tone(), text = condition.word())</td>
       <td class="number">@if(projection.lag().isZero())<span class="muted">none</span>@else${Formats.age(projection.lag())}@endif</td>
       <td class="number">${Formats.number(status.behind())}</td>

@@ -7,7 +7,7 @@
 !{var history = model.history(); var stream = history.stream(); var events = history.events();}
 @template.layout(view = view, title = stream.toString(), content = @`
   @template.ui.head(title = stream.toString(), parent = "Events", parentHref = view.link("events", "service", model.service(), "type", stream.type()),
-    lead = "A stream of " + model.service() + ", with " + Formats.plural(history.version(), "event") + ".", actions = @`
+    lead = "A stream of " + view.nameOf(model.service()) + ", with " + Formats.plural(history.version(), "event") + ".", actions = @`
     @template.ui.loaded(view = view)
     @if(model.next() != null)<a class="button" href="${view.here("after", Math.max(0, history.version() - StreamHistory.PAGE))}#event-${history.version()}">Newest events</a>@endif
     <a class="button" href="${view.link("message", "id", stream)}">@template.ui.icon(name = "message") See the story</a>

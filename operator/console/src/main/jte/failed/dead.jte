@@ -11,12 +11,12 @@
   @for(var service : model.services())
     @if(service.causes().unreadFrom() != null)
       @template.ui.notice(tone = Tone.WARNING, content = @`
-        <strong>${service.name()} has more than ${Formats.number(Causes.NEWEST)} dead letters, so causes may be missing.</strong>
+        <strong>${view.nameOf(service.name())} has more than ${Formats.number(Causes.NEWEST)} dead letters, so causes may be missing.</strong>
         This page read the newest ${Formats.number(Causes.NEWEST)}, the oldest, and some of each queue. <code>tidings dlq list --group</code> counts all of them.
       `)
     @endif
     @if(service.causes().isCut())
-      @template.ui.notice(tone = Tone.WARNING, content = @`${service.name()} has more causes than these ${service.causes().list().size()}. Choose a queue to see the others.`)
+      @template.ui.notice(tone = Tone.WARNING, content = @`${view.nameOf(service.name())} has more causes than these ${service.causes().list().size()}. Choose a queue to see the others.`)
     @endif
   @endfor
   !{var rows = model.rows();}
@@ -31,7 +31,7 @@
               @if(cause.exception() != null) @template.ui.badge(tone = Tone.NEUTRAL, text = cause.reason())@endif
               <span class="sub clamp">${cause.text()}</span>
             </th>
-            <td class="wrap">${Words.type(cause.type())}<span class="sub">${row.service().name()} · @template.failed.dotted(text = cause.queue())</span></td>
+            <td class="wrap">${Words.type(cause.type())}<span class="sub">@template.ui.service(view = view, name = row.service().name()) · @template.failed.dotted(text = cause.queue())</span></td>
             <td class="number failed-count">${Words.count(cause.count(), cause.isExact())}</td>
             <td class="nowrap">@template.ui.time(view = view, at = cause.newest())@if(cause.count() > 1)<span class="sub">oldest @template.ui.time(view = view, at = cause.oldest())</span>@endif</td>
             @if(view.mayOperate())

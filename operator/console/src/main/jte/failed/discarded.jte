@@ -12,9 +12,9 @@
   @endif
   @for(var answer : shown)
     !{var name = answer.service().name();}
-    @template.ui.card(title = "Discarded in " + name, hint = "Newest first", content = @`
+    @template.ui.card(title = "Discarded in " + view.nameOf(name), hint = "Newest first", content = @`
       @if(!answer.value().list().isEmpty())
-        @template.ui.table(label = "Discarded messages of " + name, head = @`<th>Message</th><th>Why</th><th>Failure</th><th>Queue</th><th>Discarded</th>`, content = @`
+        @template.ui.table(label = "Discarded messages of " + view.nameOf(name), head = @`<th>Message</th><th>Why</th><th>Failure</th><th>Queue</th><th>Discarded</th>`, content = @`
           @for(var letter : answer.value().list())
             <tr>
               <th scope="row"><a href="failed/${name}/${letter.id()}"><span class="failed-number">${letter.id()}</span> ${Words.type(letter.message().type())}</a><span class="sub">${letter.message().subject()}</span></th>

@@ -11,7 +11,7 @@
 !{var version = String.valueOf(model.letter().version());}
 !{var title = (discarded == null ? "Dead letter " : "Discarded message ") + letter.id();}
 @template.layout(view = view, title = title, content = @`
-  @template.ui.head(title = title, lead = Words.type(message.type()) + " in " + model.service(), parent = "Failed messages", parentHref = view.link(discarded == null ? "failed" : "failed/discarded", "service", model.service(), "queue", message.queue()), actions = @`
+  @template.ui.head(title = title, lead = Words.type(message.type()) + " in " + view.nameOf(model.service()), parent = "Failed messages", parentHref = view.link(discarded == null ? "failed" : "failed/discarded", "service", model.service(), "queue", message.queue()), actions = @`
     @if(Words.story(message) != null)<a class="button" href="${Words.story(message)}">@template.ui.icon(name = "message") See the story</a>@endif
     @if(discarded == null)
       @template.ui.confirm(view = view, id = "discard", action = model.address() + "/discard", button = "Discard", style = "danger", title = "Discard dead letter " + letter.id() + "?", whyRequired = true, content = @`

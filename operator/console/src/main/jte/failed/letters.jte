@@ -7,14 +7,14 @@
 !{var letters = service.letters();}
 !{var form = "chosen-" + name;}
 !{boolean mayChoose = view.mayOperate() && !letters.list().isEmpty();}
-@template.ui.card(id = "letters-" + name, title = "Dead letters of " + name, hint = "Newest first", actions = !view.mayOperate() || service.causes().list().size() < 2 ? null : @`
+@template.ui.card(id = "letters-" + name, title = "Dead letters of " + view.nameOf(name), hint = "Newest first", actions = !view.mayOperate() || service.causes().list().size() < 2 ? null : @`
   !{var all = service.causes().isComplete() ? "all " + Formats.number(service.causes().count()) : "all";}
   <a class="button small" href="${page.job("replay", service)}">Replay ${all}</a>
   <a class="button small quiet" href="${page.job("discard", service)}">Discard ${all}</a>
 `, content = @`
   @if(!letters.list().isEmpty())
     @if(mayChoose)@template.failed.selectAll(form = form, name = "id")@endif
-    @template.ui.table(label = "Dead letters of " + name, head = @`<th>Message</th><th>Failure</th><th>Queue</th><th class="number">Attempts</th><th>Failed</th>`, content = @`
+    @template.ui.table(label = "Dead letters of " + view.nameOf(name), head = @`<th>Message</th><th>Failure</th><th>Queue</th><th class="number">Attempts</th><th>Failed</th>`, content = @`
       @for(var letter : letters.list())
         !{var message = letter.message();}
         <tr>

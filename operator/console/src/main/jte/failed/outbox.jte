@@ -19,7 +19,7 @@
     @if(!outbox.isComplete())
       @template.ui.notice(tone = Tone.WARNING, content = @`<strong>Very many rows wait in ${name}.</strong> List and counts cover only 10,000 of a kind. <code>tidings doctor</code> names their reasons.`)
     @endif
-    @template.ui.card(id = "outbox-" + name, title = "Outbox of " + name, hint = Formats.count(outbox.givenUp(), 10_000) + " given up, " + Words.count(outbox.held(), outbox.isComplete()) + " held", actions = givenUp.size() < 2 ? null : @`
+    @template.ui.card(id = "outbox-" + name, title = "Outbox of " + view.nameOf(name), hint = Formats.count(outbox.givenUp(), 10_000) + " given up, " + Words.count(outbox.held(), outbox.isComplete()) + " held", actions = givenUp.size() < 2 ? null : @`
       @template.ui.confirm(view = view, id = "send-" + name, action = "failed/outbox/send", button = "Send these " + givenUp.size() + " again", style = "small", title = "Send " + givenUp.size() + " given-up messages again?", content = @`
         <p>Do this when their queues exist. Otherwise the relay gives them up again.</p>
         @template.failed.filterFields(view = view, service = name, names = Filters.OF_OUTBOX)
@@ -27,7 +27,7 @@
       `)
     `, content = @`
       @if(mayChoose)@template.failed.selectAll(form = form, name = "keys")@endif
-      @template.ui.table(label = "Outbox of " + name, head = @`<th>Message</th><th>Failure</th><th>To</th><th>State</th><th>Stored</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
+      @template.ui.table(label = "Outbox of " + view.nameOf(name), head = @`<th>Message</th><th>Failure</th><th>To</th><th>State</th><th>Stored</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
         @for(var row : outbox.list())
           !{var key = row.key().toString();}
           <tr>

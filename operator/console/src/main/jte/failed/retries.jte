@@ -21,9 +21,9 @@
       @template.ui.notice(tone = Tone.WARNING, content = @`<strong>Very many messages wait in ${name}.</strong> List and counts cover only some of each queue. <code>tidings retries</code> lists and changes all of them.`)
     @endif
     @if(status.stuck() > 0)
-      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>${Formats.plural(status.stuck(), "message")} of ${name} should have been handled by now.</strong> Check in the <a href="./">overview</a> that the service runs, and that its queue is not paused.`)
+      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>${Formats.plural(status.stuck(), "message")} of ${view.nameOf(name)} should have been handled by now.</strong> Check in the <a href="./">overview</a> that the service runs, and that its queue is not paused.`)
     @endif
-    @template.ui.card(id = "retries-" + name, title = "Retries of " + name, hint = Words.count(status.waiting(), page.isComplete()) + " waiting, " + Words.count(status.underWay(), page.isComplete()) + " under way, " + Words.count(status.behind(), page.isComplete()) + " behind others", actions = !page.isComplete() || status.waiting() < 2 ? null : @`
+    @template.ui.card(id = "retries-" + name, title = "Retries of " + view.nameOf(name), hint = Words.count(status.waiting(), page.isComplete()) + " waiting, " + Words.count(status.underWay(), page.isComplete()) + " under way, " + Words.count(status.behind(), page.isComplete()) + " behind others", actions = !page.isComplete() || status.waiting() < 2 ? null : @`
       @template.ui.confirm(view = view, id = "now-" + name, action = "failed/retries/now", button = "Retry all now", style = "small", title = "Retry " + Formats.plural(status.waiting(), "message") + " now?", content = @`
         <p>Each uses up one of its attempts. Do this when the cause is fixed.</p>
         @template.failed.filterFields(view = view, service = name)
@@ -39,7 +39,7 @@
         <p class="muted">No message on this page matches.</p>
       @else
         @if(mayChoose)@template.failed.selectAll(form = form, name = "numbers")@endif
-        @template.ui.table(label = "Retries of " + name, head = @`<th>Message</th><th>Last failure</th><th>Queue</th><th class="number">Attempts</th><th>Next</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
+        @template.ui.table(label = "Retries of " + view.nameOf(name), head = @`<th>Message</th><th>Last failure</th><th>Queue</th><th class="number">Attempts</th><th>Next</th>@if(view.mayOperate())<th><span class="unseen">Actions</span></th>@endif`, content = @`
           @for(var waiting : page.list())
             !{var failure = waiting.failure();}
             !{var number = String.valueOf(waiting.id());}

@@ -11,8 +11,8 @@
   @endif
   @for(var answer : shown)
     !{var name = answer.service().name();}
-    @template.ui.card(title = "Scheduled by " + name, hint = Formats.count(answer.value().count(), 10_000) + " in all, next first", content = @`
-      @template.ui.table(label = "Scheduled messages of " + name, head = @`<th>Message</th><th>To</th><th>Due</th>`, content = @`
+    @template.ui.card(title = "Scheduled by " + view.nameOf(name), hint = Formats.count(answer.value().count(), 10_000) + " in all, next first", content = @`
+      @template.ui.table(label = "Scheduled messages of " + view.nameOf(name), head = @`<th>Message</th><th>To</th><th>Due</th>`, content = @`
         @for(var message : answer.value().list())
           <tr>
             <th scope="row"><a href="${view.link("message", "id", message.id())}">${message.type()}</a><span class="sub">${message.subject()}</span></th>

@@ -26,7 +26,7 @@
         @template.ui.field(name = name, label = Filters.label(name), value = view.query(name))
       @endfor
     `, content = @`
-      @template.ui.select(name = "service", label = "Service", value = service, options = view.services())
+      @template.ui.select(name = "service", label = "Service", value = service, options = view.services(), naming = view::nameOf)
       @if(fields.contains("queue"))@template.ui.field(name = "queue", label = "Queue", value = queue)@endif
       @if(fields.contains("state"))
         <label class="field"><span>State</span><select name="state">
@@ -38,4 +38,4 @@
     `)
   @endif
 </div>
-@template.ui.outages(outages = outages)
+@template.ui.outages(view = view, outages = outages)

@@ -6,9 +6,9 @@
 @param Leftover leftover
 !{var queue = leftover.queue(); var isWhole = leftover.isWholeQueue(); var verb = isWhole ? "Remove" : "Unbind";}
 !{gg.jte.Content fields = @`@template.ui.hidden(name = "service", value = service)@template.ui.hidden(name = "queue", value = queue)`;}
-@template.ui.card(id = id, title = queue, hint = (isWhole ? "A whole queue of " : "Bindings of a queue of ") + service + ".", actions = @`
+@template.ui.card(id = id, title = queue, hint = (isWhole ? "A whole queue of " : "Bindings of a queue of ") + view.nameOf(service) + ".", actions = @`
     @if(isWhole)
-        @template.ui.confirm(view = view, id = id + "-forget", action = "flow/leftovers/forget", button = "Forget", style = "small", title = "Forget " + queue + "?", content = @`<p>Do this if another service keeps the queue. It deletes only the records of ${service}, and changes neither the broker nor any message.</p>${fields}`)
+        @template.ui.confirm(view = view, id = id + "-forget", action = "flow/leftovers/forget", button = "Forget", style = "small", title = "Forget " + queue + "?", content = @`<p>Do this if another service keeps the queue. It deletes only the records of ${view.nameOf(service)}, and changes neither the broker nor any message.</p>${fields}`)
     @endif
     @template.ui.confirm(view = view, id = id + "-end", action = isWhole ? "flow/leftovers/remove" : "flow/leftovers/unbind", button = verb, style = "small danger", whyRequired = leftover.mayHaveMessages(), title = verb + " " + queue + "?", content = @`
         <p>@if(isWhole)This deletes the queue and its dead letters.@else The queue then no longer gets ${leftover.types()}.@endif ${leftover.waiting()}</p>

@@ -7,7 +7,7 @@
 @param Answers<List<Leftover>> model
 @template.layout(view = view, title = "Leftovers", content = @`
     @template.ui.head(title = "Leftovers", parent = "Flow", parentHref = "flow", lead = "No running version wants these bindings and queues. Remove them when no rollback needs them.")
-    @template.ui.outages(outages = model.outages())
+    @template.ui.outages(view = view, outages = model.outages())
     !{int number = 0;}
     @for(var answer : model.answers())
         @for(var each : answer.value())

@@ -10,8 +10,8 @@
 !{var pause = queue == null ? null : queue.queue().pause(); var saga = queue == null ? null : queue.queue().saga();}
 !{gg.jte.Content fields = @`@template.ui.hidden(name = "service", value = service)@template.ui.hidden(name = "queue", value = name)`;}
 @template.layout(view = view, title = name, content = @`@template.sample.live(view = view, sample = sample, content = @`
-  @template.ui.head(title = name, parent = "Flow of " + service, parentHref = view.link("flow", "service", service),
-    lead = saga != null ? "A queue of the saga " + saga + " in " + service + "." : queue != null && queue.queue().isBroadcast() ? "A broadcast to " + service + ". Each instance has a temporary queue, whose depth is unknown here." : "A queue of " + service + ".",
+  @template.ui.head(title = name, parent = "Flow of " + view.nameOf(service), parentHref = view.link("flow", "service", service),
+    lead = saga != null ? "A queue of the saga " + saga + " in " + view.nameOf(service) + "." : queue != null && queue.queue().isBroadcast() ? "A broadcast to " + view.nameOf(service) + ". Each instance has a temporary queue, whose depth is unknown here." : "A queue of " + view.nameOf(service) + ".",
     badges = @`@if(queue != null)@template.ui.badge(tone = Figures.toneOfState(queue), text = Figures.state(queue))@endif`,
     actions = @`
       @template.sample.age(view = view, sample = sample)
@@ -21,7 +21,7 @@
         @template.ui.confirm(view = view, id = "pause", action = "flow/queue/pause", button = "Pause", whyRequired = true, title = "Pause " + name + "?", content = @`<p>All instances stop within five seconds, and running handlers finish. The messages wait until somebody resumes the queue.</p>${fields}`)
       @endif
     `)
-  @template.ui.outages(outages = sample.outages())
+  @template.ui.outages(view = view, outages = sample.outages())
   @if(queue == null)
     @template.sample.nothing(sample = sample, title = "This queue is unknown", content = @`No database that answers knows it.`)
   @else
@@ -38,7 +38,7 @@
     !{var findings = model.findings();}
     @if(!findings.isEmpty())
       @template.ui.card(id = "findings", title = "Findings", content = @`
-        <ol class="findings flush">@for(var finding : findings)@template.overview.finding(finding = finding, linked = !String.valueOf(Remedy.of(finding).href()).startsWith("flow/queue"))@endfor</ol>
+        <ol class="findings flush">@for(var finding : findings)@template.overview.finding(view = view, finding = finding, linked = !String.valueOf(Remedy.of(finding).href()).startsWith("flow/queue"))@endfor</ol>
       `)
     @endif
     @for(var trend : model.trends().comparison().services())
@@ -53,7 +53,7 @@
             !{var from = model.publishersOf(binding);}
             <tr>
               <th scope="row">@if(binding.isPattern())<span class="mono">${binding.routingKey()}</span> <span class="sub">Each type that matches this pattern</span>@else<a href="${view.link("contracts/type", "type", binding.type())}">${binding.type()}</a>@endif</th>
-              <td class="wrap">@if(from.isEmpty())<span class="muted">no known publisher</span>@else${String.join(", ", from)}@endif</td>
+              <td class="wrap">@if(from.isEmpty())<span class="muted">no known publisher</span>@else@template.ui.services(view = view, names = from)@endif</td>
               <td class="wrap">${binding.exchange()}</td>
               <td>@if(binding.versions().isEmpty())<span class="muted">${binding.isPattern() ? "any" : "not announced"}</span>@else${String.join(", ", binding.versions())}@endif</td>
             </tr>

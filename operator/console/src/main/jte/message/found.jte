@@ -3,22 +3,22 @@
 @import dev.tidings.operations.find.*
 @param View view
 @param FoundPage model
-!{var found = model.found(); var coverage = found.coverage();}
+!{var found = model.found(); var coverage = model.coverage(view);}
 @template.layout(view = view, title = "Find " + model.text(), content = @`
   @template.message.search(view = view, text = model.text())
   @if(found.hits().size() > 1 || !found.stops().isEmpty() || !coverage.query().ages().isAny() || !view.query("service").isEmpty())
     @template.ui.filter(action = "message/find", content = @`
       @template.ui.hidden(name = "text", value = model.text())
       @template.ui.hidden(name = "list", value = true)
-      @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
+      @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services(), naming = view::nameOf)
       @template.ui.ages(view = view)
     `)
   @endif
-  @template.ui.outages(outages = model.outages())
+  @template.ui.outages(view = view, outages = model.outages())
   @if(!found.stops().isEmpty())
     @template.ui.notice(tone = found.hits().isEmpty() ? Tone.WARNING : Tone.NEUTRAL, content = @`
       <p><strong>The search stopped early.</strong></p>
-      <ul class="find-lines" id="stops">@for(var stop : found.stops())<li>${stop.sentence()}</li>@endfor</ul>
+      <ul class="find-lines" id="stops">@for(var stop : found.stops())<li>${stop.sentence(view.nameOf(stop.service()))}</li>@endfor</ul>
       @if(found.next() != null)
         <p class="actions">
           <a class="button small" rel="next" href="${view.here("after", found.next(), "list", true, "long", null)}">Continue from there</a>
@@ -36,7 +36,7 @@
       @template.ui.table(label = "Results", head = @`<th>Result</th><th>State</th><th>Found in</th><th>When</th>`, content = @`
         @for(var hit : found.hits())
           <tr>
-            <th scope="row"><a href="${FoundPage.address(hit)}">${hit.name()}</a><span class="sub clamp">${hit.subject()}</span><span class="sub">${hit.service()}</span></th>
+            <th scope="row"><a href="${FoundPage.address(hit)}">${hit.name()}</a><span class="sub clamp">${hit.subject()}</span><span class="sub">@template.ui.service(view = view, name = hit.service())</span></th>
             <td class="wrap">
               @template.ui.badge(tone = FoundPage.tone(hit), text = hit.condition())
               @if(hit.place() == Place.FAILED)<span class="sub">#${hit.number()} · ${hit.queue()}</span>@endif

@@ -4,7 +4,7 @@
 @param Answers<Boolean> model
 @template.layout(view = view, title = "Message", content = @`
   @template.message.search(view = view)
-  @template.ui.outages(outages = model.outages())
+  @template.ui.outages(view = view, outages = model.outages())
   @template.ui.card(title = "What you can search for", content = @`
     <dl class="facts">
       @template.ui.fact(label = "A message", text = "Its id, its correlation id, or its subject, such as the number of an order")
@@ -16,5 +16,5 @@
     </dl>
     <p class="muted">The first characters of an id are enough. A whole id leads to its story, which shows each message below the one that caused it, who published and handled it, and what still waits.</p>
   `)
-  @template.message.noHistory(services = model.answers().stream().filter(each -> !each.value()).map(each -> each.service().name()).toList())
+  @template.message.noHistory(view = view, services = model.answers().stream().filter(each -> !each.value()).map(each -> each.service().name()).toList())
 `)

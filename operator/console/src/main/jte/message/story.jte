@@ -7,15 +7,15 @@
 @template.layout(view = view, title = "Message " + model.id(), content = @`
   @template.message.search(view = view, text = model.id())
   <p class="muted">This page shows exact matches. <a id="find-all" href="${view.link("message/find", "text", model.id(), "list", true)}">List everything that contains this text</a>.</p>
-  @template.ui.outages(outages = model.outages())
+  @template.ui.outages(view = view, outages = model.outages())
   @if(!trace.letters().isEmpty() || !trace.streams().isEmpty())
     <ul class="story-named" id="named" aria-label="With this id">
       @for(var each : trace.letters())
-        <li>@template.ui.icon(name = "failed")<p><a href="${StoryWords.address(each.schema(), each.fact())}">${StoryWords.name(each.fact())}</a> <span class="muted">in ${each.schema()}, queue ${each.fact().queue()}</span></p></li>
+        <li>@template.ui.icon(name = "failed")<p><a href="${StoryWords.address(each.schema(), each.fact())}">${StoryWords.name(each.fact())}</a> <span class="muted">in ${view.nameOf(each.schema())}, queue ${each.fact().queue()}</span></p></li>
       @endfor
       @for(var each : trace.streams())
         !{var stream = each.fact().id();}
-        <li>@template.ui.icon(name = "events")<p><a href="${view.link("events/stream", "service", each.schema(), "type", stream.type(), "id", stream.id())}">Stream ${stream.toString()}</a> <span class="muted">in ${each.schema()}, ${Formats.plural(each.fact().version(), "event")}</span></p></li>
+        <li>@template.ui.icon(name = "events")<p><a href="${view.link("events/stream", "service", each.schema(), "type", stream.type(), "id", stream.id())}">Stream ${stream.toString()}</a> <span class="muted">in ${view.nameOf(each.schema())}, ${Formats.plural(each.fact().version(), "event")}</span></p></li>
       @endfor
     </ul>
   @endif
@@ -23,7 +23,7 @@
     @template.ui.notice(tone = model.hasTimedOut() || trace.isEmpty() ? Tone.WARNING : Tone.NEUTRAL, content = @`
       <p id="gaps">
         <strong>${model.hasTimedOut() ? "The full search ran out of time." : "This was a quick search."}</strong>
-        Where no index helps, it stopped after ${String.join(", ", trace.gaps().stream().map(StoryPage::stop).toList())}.
+        Where no index helps, it stopped after ${String.join(", ", trace.gaps().stream().map(gap -> StoryPage.stop(view, gap)).toList())}.
         @if(model.hasTimedOut())The command <code>explain</code> has more time.@else<a href="${view.here("full", true)}" rel="nofollow">Search these tables in full</a>, which can take many seconds.@endif
       </p>
     `)
@@ -57,7 +57,7 @@
         @for(var each : waiting)
           !{var message = each.fact().message();}
           <tr>
-            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">${message.subject() == null ? "" : message.subject() + " · "}${each.schema()}</span></th>
+            <th scope="row"><a href="${StoryWords.address(each)}">${message.type() == null ? message.messageId() : message.type()}</a><span class="sub">${message.subject() == null ? "" : message.subject() + " · "}@template.ui.service(view = view, name = each.schema())</span></th>
             <td>@template.ui.badge(tone = StoryWords.tone(each.fact()), text = StoryWords.state(each.fact()))</td>
             <td class="wrap">${StoryWords.place(message.destination())}@if(message.why() != null)<span class="sub">${SagaWords.cut(message.why(), 300)}</span>@endif</td>
             <td>@if(!message.since().isAfter(view.now()))@template.ui.time(view = view, at = message.since())@endif</td>
@@ -73,5 +73,5 @@
     `)
   @endif
   @if(!timeline.messages().isEmpty())@template.message.timeline(view = view, timeline = timeline, sought = model.id())@endif
-  @template.message.noHistory(services = trace.withoutHistory())
+  @template.message.noHistory(view = view, services = trace.withoutHistory())
 `)

@@ -36,14 +36,14 @@
             !{var entry = event.entry();}
             <li class="${StoryWords.tone(event).css()}">
               @template.ui.icon(name = StoryWords.icon(event))
-              <p><strong>${event.service()}</strong> ${StoryWords.verb(event)} <span class="mono">${StoryWords.place(entry.place())}</span>@if(entry.detail() != null)<span class="sub toned">${SagaWords.cut(entry.detail(), 500)}</span>@endif</p>
+              <p><strong>${view.nameOf(event.service())}</strong> ${StoryWords.verb(event)} <span class="mono">${StoryWords.place(entry.place())}</span>@if(entry.detail() != null)<span class="sub toned">${SagaWords.cut(entry.detail(), 500)}</span>@endif</p>
               <time datetime="${entry.at().toString()}" title="${Formats.exact(entry.at())}">${axis.offset(entry.at())}</time>
             </li>
           @endfor
           @for(var each : message.waiting())
             <li class="${StoryWords.tone(each.fact()).css()}">
               @template.ui.icon(name = "clock")
-              <p><strong>${each.schema()}</strong> still has it: <a href="${StoryWords.address(each)}">${StoryWords.state(each.fact())}</a></p>
+              <p><strong>${view.nameOf(each.schema())}</strong> still has it: <a href="${StoryWords.address(each)}">${StoryWords.state(each.fact())}</a></p>
               <span class="story-now">now</span>
             </li>
           @endfor

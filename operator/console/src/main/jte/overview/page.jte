@@ -17,18 +17,18 @@
           <li class="finding outage tone-error" data-code="outage">
             <span class="finding-icon">@template.ui.icon(name = "error")<span class="unseen">error</span></span>
             <div class="finding-text">
-              <div class="finding-head"><h3>Cannot check ${outage.about()}</h3></div>
+              <div class="finding-head"><h3>Cannot check ${view.about(outage)}</h3></div>
               <p class="finding-what">${Gist.sentence(outage.reason())}</p>
               <p class="finding-remedy">${outage.remedy()}</p>
             </div>
           </li>
         @endfor
         @for(var group : model.groups())
-          @for(var finding : group.shown())@template.overview.finding(finding = finding, first = finding.equals(sample.findings().getFirst()), advised = !group.repeats(finding))@endfor
+          @for(var finding : group.shown())@template.overview.finding(view = view, finding = finding, first = finding.equals(sample.findings().getFirst()), advised = !group.repeats(finding))@endfor
           @if(!group.folded().isEmpty())
             <li id="more-${group.id()}" class="findings-more"><details>
               <summary>${group.folded().size() + group.omitted()} more of this kind</summary>
-              <ol class="findings">@for(var finding : group.folded())@template.overview.finding(finding = finding, advised = !group.repeats(finding))@endfor</ol>
+              <ol class="findings">@for(var finding : group.folded())@template.overview.finding(view = view, finding = finding, advised = !group.repeats(finding))@endfor</ol>
               @if(group.omitted() > 0)<p class="muted small">${group.omitted()} are not listed here. <a href="api/v1/doctor">The JSON report</a> has all.</p>@endif
             </details></li>
           @endif
@@ -46,7 +46,7 @@
         <li><strong>The broker.</strong> The console has no address for it, so a queue without a consumer can go unnoticed. Set <code>TIDINGS_BROKER_URI</code>, or <code>TIDINGS_BROKER_KAFKA_SERVERS</code> for Kafka.</li>
       @endif
       @if(!unrecorded.isEmpty())
-        <li><strong>Circuit breakers and stuck handlers of ${String.join(", ", unrecorded)}.</strong> No instance of this release has started there. <code>tidings doctor --health URL</code> asks an instance.</li>
+        <li><strong>Circuit breakers and stuck handlers of ${String.join(", ", view.namesOf(unrecorded))}.</strong> No instance of this release has started there. <code>tidings doctor --health URL</code> asks an instance.</li>
       @endif
       @if(sample.hasPolicies())
         <li>The arguments and policies of queues. <code>tidings doctor --management URL</code> checks them.</li>

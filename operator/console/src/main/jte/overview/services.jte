@@ -12,7 +12,7 @@
     @for(var service : flow.services())
       !{var name = service.name(); var backlogs = service.backlogs(); long errors = model.count(service, Severity.ERROR); long warnings = model.count(service, Severity.WARNING);}
       <tr id="service-${name}">
-        <th scope="row"><a href="${view.link("flow", "service", name)}">${name}</a></th>
+        <th scope="row"><a href="${view.link("flow", "service", name)}">@template.ui.service(view = view, name = name)</a></th>
         <td><span class="row">
           @if(errors > 0)@template.ui.badge(tone = Tone.ERROR, text = Formats.plural(errors, "problem"))@endif
           @if(warnings > 0)@template.ui.badge(tone = Tone.WARNING, text = Formats.plural(warnings, "warning"))@endif

@@ -7,7 +7,7 @@
 @template.layout(view = view, title = "Sagas", content = @`
   @template.sagas.top(view = view, status = "")
   @template.ui.live(view = view, content = @`
-    @template.ui.outages(outages = model.answers().outages())
+    @template.ui.outages(view = view, outages = model.answers().outages())
     !{var names = model.names(); var troubled = model.troubled(); var overdue = model.overdue(); var slowest = model.slowest();}
     @if(names.isEmpty() && model.answers().outages().isEmpty())
       @template.ui.empty(title = view.query("name").isEmpty() ? "No sagas yet" : "No sagas with this name", icon = "sagas", content = @`
@@ -46,7 +46,7 @@
           @for(var each : names)
             !{var counts = each.counts();}
             <tr>
-              <th scope="row"><a href="${view.link("sagas", "service", each.service(), "name", counts.name(), "status", "all")}">${counts.name()}</a><span class="sub">${each.service()}</span></th>
+              <th scope="row"><a href="${view.link("sagas", "service", each.service(), "name", counts.name(), "status", "all")}">${counts.name()}</a><span class="sub">@template.ui.service(view = view, name = each.service())</span></th>
               @template.sagas.count(of = each, status = "stuck", count = counts.stuck(), tone = Tone.ERROR)
               @template.sagas.count(of = each, status = "failing", count = counts.failing(), tone = Tone.ERROR)
               @template.sagas.count(of = each, status = "running", count = counts.running(), more = counts.hasMoreActive())

@@ -8,7 +8,7 @@
   @if(chosen.sagas().isEmpty())
     @template.ui.empty(title = "No saga to resume", icon = "sagas", content = @`The chosen sagas are not stuck any more, or already have a pending request.`)
   @else
-    @template.ui.card(title = "Resume " + count + " of " + model.service() + "?", id = "question", content = @`
+    @template.ui.card(title = "Resume " + count + " of " + view.nameOf(model.service()) + "?", id = "question", content = @`
       @template.ui.form(view = view, action = "sagas/resume", id = "resume", content = @`
         @template.ui.hidden(name = "service", value = model.service())
         @template.ui.hidden(name = "ids", value = model.ids())

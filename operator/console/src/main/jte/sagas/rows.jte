@@ -12,7 +12,7 @@
     <tr id="${id}-${row.service()}-${saga.id().toString()}">
       <th scope="row"><div class="saga-choice">
         @if(form != null && saga.pending() == null)<input type="checkbox" name="id" value="${saga.id().toString()}" form="${form}" aria-label="Choose ${saga.name()} ${saga.key()}">@endif
-        <div><a href="${row.address()}">${saga.key()}</a><span class="sub">${saga.name()} · ${row.service()}</span></div>
+        <div><a href="${row.address()}">${saga.key()}</a><span class="sub">${saga.name()} · @template.ui.service(view = view, name = row.service())</span></div>
       </div></th>
       <td>
         <span class="saga-badges">

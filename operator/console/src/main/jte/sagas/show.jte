@@ -26,12 +26,12 @@
     @endif
     @if(saga.pending() != null)
       @template.ui.notice(tone = Tone.INFO, content = @`
-        <p id="pending"><strong>A request to ${SagaRequests.verb(saga.pending().request())} is pending.</strong> A running instance of ${model.service()} applies it within seconds.</p>
+        <p id="pending"><strong>A request to ${SagaRequests.verb(saga.pending().request())} is pending.</strong> A running instance of ${view.nameOf(model.service())} applies it within seconds.</p>
         <p>Reason: ${saga.pending().why()}</p>
       `)
     @endif
     @if(model.isOverdue(view.now()))
-      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>It was due @template.ui.time(view = view, at = saga.due()), and no instance has advanced it.</strong> Check that ${model.service()} runs, and still defines version ${saga.version()} of this saga.`)
+      @template.ui.notice(tone = Tone.WARNING, content = @`<strong>It was due @template.ui.time(view = view, at = saga.due()), and no instance has advanced it.</strong> Check that ${view.nameOf(model.service())} runs, and still defines version ${saga.version()} of this saga.`)
     @endif
     @if(saga.isEmptied())
       @template.ui.empty(title = "Only its key is left", icon = "clock", content = @`The retention has deleted its state, steps and history. Its key stays, so that no event starts it again.`)
@@ -53,7 +53,7 @@
           `)
           @template.ui.card(title = "Details", id = "facts", content = @`
             <dl class="facts">
-              @template.ui.fact(label = "Definition", text = saga.name() + ", version " + saga.version() + ", in " + model.service())
+              @template.ui.fact(label = "Definition", text = saga.name() + ", version " + saga.version() + ", in " + view.nameOf(model.service()))
               @template.ui.fact(label = "Id", text = saga.id().toString(), mono = true)
               @template.ui.fact(label = "Correlation id", text = saga.correlationId(), mono = true)
               @template.ui.fact(label = "Started", content = @`@template.ui.time(view = view, at = saga.begun(), exact = true)`)

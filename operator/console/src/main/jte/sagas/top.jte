@@ -14,7 +14,7 @@
 `)
 @template.ui.filter(action = "sagas", active = List.of("service", "name", "youngerThan", "olderThan").stream().anyMatch(name -> !view.query(name).isEmpty()), content = @`
   @if(!status.isEmpty())@template.ui.hidden(name = "status", value = status)@endif
-  @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services())
+  @template.ui.select(name = "service", label = "Service", value = view.query("service"), options = view.services(), naming = view::nameOf)
   @template.ui.field(name = "name", label = "Saga", value = view.query("name"))
   @if(!status.isEmpty())@template.ui.ages(view = view, younger = "Changed within", older = "Unchanged for")@endif
 `)

@@ -14,7 +14,7 @@
         @for(var instance : trend.instances())
           !{var queues = instance.queues();}
           <tr>
-            <th scope="row">${trend.service()}@if(instance.host() != null) on ${instance.host()}@endif <span class="sub">${instance.shortName()}</span></th>
+            <th scope="row">@template.ui.service(view = view, name = trend.service())@if(instance.host() != null) on ${instance.host()}@endif <span class="sub">${instance.shortName()}</span></th>
             <td>${Objects.toString(instance.applicationVersion(), "unknown")}</td>
             <td>${Objects.toString(instance.tidingsVersion(), "unknown")}</td>
             <td>@template.ui.time(view = view, at = instance.startedAt())</td>

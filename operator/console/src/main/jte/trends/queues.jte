@@ -11,7 +11,7 @@
   @for(var queue : queues.subList(0, Math.min(most, queues.size())))
     !{var change = queue.change();}
     <tr>
-      <th scope="row"><a href="${view.link("trends", "service", queue.service(), "queue", change.queue(), "period", change.period().word())}">${change.queue()}</a> <span class="sub">${queue.service()}</span></th>
+      <th scope="row"><a href="${view.link("trends", "service", queue.service(), "queue", change.queue(), "period", change.period().word())}">${change.queue()}</a> <span class="sub">@template.ui.service(view = view, name = queue.service())</span></th>
       <td>@template.ui.badge(tone = TrendsPage.tone(change.direction()), text = TrendsPage.word(change.direction()))</td>
       @for(var measure : Measure.values())
         <td class="number"><span class="figure tone-neutral">${measure.text(change.now())}</span>@if(change.before().isKnown()) <span class="sub">was ${measure.text(change.before())}</span>@endif</td>

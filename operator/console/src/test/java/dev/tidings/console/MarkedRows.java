@@ -54,7 +54,7 @@ final class MarkedRows {
             Map.entry("event_projection", List.of("shard=0; is_live=true; position=0")),
             Map.entry("event_stream", List.of("type='order'")),
             Map.entry("event_parked", List.of("shard=0")),
-            Map.entry("service_instance", List.of("seen_at=" + LATER)),
+            Map.entry("service_instance", List.of("source='urn:tidings:app:\" onx=\"<x-mark>'; seen_at=" + LATER)),
             Map.entry("service_trend", List.of("since=date_trunc('minute', now())")),
             Map.entry("service_queue", List.of("is_lasting=true")),
             Map.entry("service_publication", List.of("kind='event'", "type=$M || 2")),

@@ -87,7 +87,7 @@ public final class EventRoutes {
     static ProjectionReport.Projection projection(Call call, ProjectionReport report) {
         return report.named(call.text("name"))
                 .orElseThrow(() -> Refusal.notFound(
-                        "The service " + call.text("service") + " has no projection " + call.text("name") + ".",
+                        "The service " + call.shownService() + " has no projection " + call.text("name") + ".",
                         "It may be retired. The page Events lists the others."));
     }
 
@@ -145,7 +145,7 @@ public final class EventRoutes {
 
     static Refusal noStream(Call call) {
         return Refusal.notFound(
-                "The service " + call.text("service") + " has no stream " + stream(call) + ".",
+                "The service " + call.shownService() + " has no stream " + stream(call) + ".",
                 "Search for the beginning of its id on the page Events.");
     }
 

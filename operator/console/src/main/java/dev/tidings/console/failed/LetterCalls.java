@@ -28,7 +28,7 @@ final class LetterCalls {
 
     private static Refusal missing(Call call) {
         return Refusal.notFound(
-                "There is no dead letter " + call.number("number") + " in " + call.text("service") + ".",
+                "There is no dead letter " + call.number("number") + " in " + call.shownService() + ".",
                 "If somebody has replayed it, it is among the retries or has taken effect. Activity shows who did what.");
     }
 

@@ -3,6 +3,7 @@ package dev.tidings.console.flow;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.reverseOrder;
 
+import dev.tidings.console.web.View;
 import dev.tidings.operations.flow.QueueFlow;
 import dev.tidings.operations.flow.ServiceFlow;
 import dev.tidings.operations.sample.Sample;
@@ -40,8 +41,8 @@ public record FlowPage(Sample sample, @Nullable String focus, List<QueueFlow> qu
         return queues.subList(0, Math.min(queues.size(), MOST_ROWS));
     }
 
-    public FlowMap map() {
-        return new MapLayout(this).map();
+    public FlowMap map(View view) {
+        return new MapLayout(this, view).map();
     }
 
     /** Returns the services that get messages of this one. */

@@ -99,7 +99,8 @@ public final class FlowRoutes {
                 queue == null && sample.isCurrent() && sample.outages().isEmpty();
         if (isAbsent)
             throw Refusal.notFound(
-                    "Service " + service + " knows no queue " + name + ".", "The page Flow lists all queues.");
+                    "Service " + call.shownService() + " knows no queue " + name + ".",
+                    "The page Flow lists all queues.");
         return call.page(
                 "flow/queue.jte",
                 new QueuePage(sample, service, name, queue, queue == null ? null : TrendsPage.of(call)));

@@ -16,6 +16,7 @@ import dev.tidings.console.sample.Figures;
 import dev.tidings.console.web.Formats;
 import dev.tidings.console.web.Links;
 import dev.tidings.console.web.Tone;
+import dev.tidings.console.web.View;
 import dev.tidings.operations.doctor.Finding.Severity;
 import dev.tidings.operations.flow.QueueFlow;
 import dev.tidings.operations.flow.ServiceFlow;
@@ -49,6 +50,7 @@ final class MapLayout {
     private static final int NODE_GAP = 16;
 
     private final FlowPage page;
+    private final View view;
     private final List<String> services;
     private final List<Box> boxes = new ArrayList<>();
     private final List<Node> consumers = new ArrayList<>();
@@ -56,8 +58,9 @@ final class MapLayout {
     private int bottom = TOP;
     private int folded;
 
-    MapLayout(FlowPage page) {
+    MapLayout(FlowPage page, View view) {
         this.page = page;
+        this.view = view;
         this.services =
                 page.sample().flow().services().stream().map(ServiceFlow::name).toList();
     }
@@ -201,7 +204,8 @@ final class MapLayout {
 
     private Node node(String service, String detail, int y, List<String> edges) {
         var href = Links.to("flow", "service", service);
-        return new Node(service, shortened(service, 28), detail, href, services.indexOf(service) % HUES, y, edges);
+        return new Node(
+                service, shortened(view.nameOf(service), 28), detail, href, services.indexOf(service) % HUES, y, edges);
     }
 
     private static String curve(int fromX, int fromY, int toX, int toY) {

@@ -2,6 +2,8 @@ package dev.tidings.console.message;
 
 import dev.tidings.console.web.Links;
 import dev.tidings.console.web.Tone;
+import dev.tidings.console.web.View;
+import dev.tidings.operations.find.Coverage;
 import dev.tidings.operations.find.Found;
 import dev.tidings.operations.find.Hit;
 import dev.tidings.operations.services.Outage;
@@ -13,6 +15,13 @@ public record FoundPage(Found found, List<Outage> outages) {
 
     public String text() {
         return found.coverage().query().text().toString();
+    }
+
+    /** Returns the coverage with the names that a person reads. */
+    public Coverage coverage(View view) {
+        var coverage = found.coverage();
+        return new Coverage(
+                coverage.query(), view.namesOf(coverage.services()), view.namesOf(coverage.withoutHistory()));
     }
 
     /** Returns the address of the story of the text; null if it is no whole id, subject or key. */

@@ -2,6 +2,7 @@ package dev.tidings.console.message;
 
 import dev.tidings.console.sagas.SagaRow;
 import dev.tidings.console.web.Formats;
+import dev.tidings.console.web.View;
 import dev.tidings.operations.services.Outage;
 import dev.tidings.operations.story.Story.Told;
 import dev.tidings.operations.story.Trace;
@@ -22,13 +23,14 @@ public record StoryPage(String id, Trace trace, List<Outage> outages) {
     }
 
     /** Returns the rows at which the search stopped, such as {@code the newest 2,000 sagas of orders}. */
-    public static String stop(Told<Gap> gap) {
+    public static String stop(View view, Told<Gap> gap) {
+        var service = view.nameOf(gap.schema());
         var rows = Formats.number(Trace.WINDOW);
         return switch (gap.fact().table()) {
-            case OUTBOX -> rows + " messages in the outbox of " + gap.schema();
-            case SCHEDULED -> "the next " + rows + " scheduled messages of " + gap.schema();
-            case FAILED -> "the newest " + rows + " failed messages of " + gap.schema();
-            case SAGAS -> "the newest " + rows + " sagas of " + gap.schema();
+            case OUTBOX -> rows + " messages in the outbox of " + service;
+            case SCHEDULED -> "the next " + rows + " scheduled messages of " + service;
+            case FAILED -> "the newest " + rows + " failed messages of " + service;
+            case SAGAS -> "the newest " + rows + " sagas of " + service;
         };
     }
 }

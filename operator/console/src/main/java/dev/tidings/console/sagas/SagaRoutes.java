@@ -99,7 +99,7 @@ public final class SagaRoutes {
 
     private static Refusal unknown(Call call) {
         return Refusal.notFound(
-                "The service " + call.text("service") + " has no saga " + call.uuid("id") + ".",
+                "The service " + call.shownService() + " has no saga " + call.uuid("id") + ".",
                 "The retention deletes sagas some time after their end.");
     }
 }

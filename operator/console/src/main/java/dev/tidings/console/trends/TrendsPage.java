@@ -2,6 +2,7 @@ package dev.tidings.console.trends;
 
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Tone;
+import dev.tidings.console.web.View;
 import dev.tidings.operations.services.Outage;
 import dev.tidings.operations.trend.Change;
 import dev.tidings.operations.trend.Comparison;
@@ -36,8 +37,8 @@ public record TrendsPage(
                 queue);
     }
 
-    public String title() {
-        return service == null ? "Trends" : "Trends of " + (queue == null ? service : queue);
+    public String title(View view) {
+        return service == null ? "Trends" : "Trends of " + (queue == null ? view.nameOf(service) : queue);
     }
 
     /** Returns all queues of one service, or the troubled queues of all services. */

@@ -146,6 +146,11 @@ public final class Call {
                                         + String.join(", ", services().names()) + "."));
     }
 
+    /** Returns the value {@code service} as {@link View#nameOf} shows it, for a sentence. */
+    public String shownService() {
+        return view.nameOf(text("service"));
+    }
+
     /** Asks the service that the value {@code service} names, or all services if there is no such value. */
     public <T> Answers<T> ask(Services.Question<T> question) {
         if (optional("service") == null) return services().ask(question);

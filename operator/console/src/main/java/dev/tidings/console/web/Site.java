@@ -79,7 +79,7 @@ public final class Site {
                     Refusal.conflict(
                             e.text(), e.needsConsent() ? "To give them up, choose discard, and say why." : ""));
         } catch (OutageException e) {
-            return refuse(request, unavailable(e.outage()));
+            return refuse(request, unavailable(new View(this, request, Map.of()).about(e.outage()), e.outage()));
         } catch (SQLException e) {
             return refuse(request, failed(e));
         } catch (RuntimeException e) {
@@ -199,11 +199,11 @@ public final class Site {
         boolean isBadValue = String.valueOf(failure.getSQLState()).startsWith("22");
         return isBadValue
                 ? Refusal.badRequest("The database refused a value: " + outage.reason(), "Correct it.")
-                : unavailable(outage);
+                : unavailable(outage.about(), outage);
     }
 
-    private static Refusal unavailable(Outage outage) {
-        return new Refusal(503, outage.about() + ": " + outage.reason(), outage.remedy());
+    private static Refusal unavailable(String about, Outage outage) {
+        return new Refusal(503, about + ": " + outage.reason(), outage.remedy());
     }
 
     private Refusal fault(Request request, RuntimeException failure) {

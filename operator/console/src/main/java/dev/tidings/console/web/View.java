@@ -2,11 +2,14 @@ package dev.tidings.console.web;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.operations.doctor.Finding;
+import dev.tidings.operations.services.Outage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The facts of one request that every template may need. */
@@ -15,11 +18,14 @@ public final class View {
     static final String NOTICE = "notice";
     static final String TOKEN = "token";
 
+    private static final Pattern PART_OF_SERVICE = Pattern.compile("(service |[a-z]+ of )(\\S+)");
+
     private final Site site;
     private final Request request;
     private final Map<String, List<String>> query;
     private final Instant now;
     private @Nullable String token;
+    private @Nullable Map<String, String> shownNames;
 
     View(Site site, Request request, Map<String, List<String>> query) {
         this.site = site;
@@ -62,6 +68,34 @@ public final class View {
     /** Returns the names of all services, for a filter. */
     public List<String> services() {
         return site.context().services().names();
+    }
+
+    /** Returns the name that a person reads for a service. Addresses, forms, ids and the API use the argument. */
+    public String nameOf(String service) {
+        if (request.isApi()) return service;
+        if (shownNames == null) shownNames = site.context().services().shownNames();
+        return shownNames.getOrDefault(service, service);
+    }
+
+    public List<String> namesOf(List<String> services) {
+        return services.stream().map(this::nameOf).toList();
+    }
+
+    /** Returns the subject of an outage, such as {@code service orders}, with the name that a person reads. */
+    public String about(Outage outage) {
+        return about(outage.about(), outage.about().replaceFirst("^service ", ""));
+    }
+
+    /** Returns the subject of a finding, such as {@code outbox of orders}, with the name that a person reads. */
+    public String about(Finding finding) {
+        return about(finding.about(), finding.service());
+    }
+
+    private String about(String text, String service) {
+        var parts = PART_OF_SERVICE.matcher(text);
+        // A finding names only the schema, also if the service's name begins with its database.
+        boolean isOfService = parts.matches() && ("." + service).endsWith("." + parts.group(2));
+        return isOfService ? parts.group(1) + nameOf(service) : text;
     }
 
     /** Returns a parameter of the query; empty if it is absent. */

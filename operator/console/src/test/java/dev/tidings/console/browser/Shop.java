@@ -177,11 +177,11 @@ final class Shop implements AutoCloseable {
              where state = 'DEAD';
             insert into payment_service.outbox (lane, id, subject, must_route, exchange, routing_key, message_id, source,
                    type, time, content_type, correlation_id, body, held_until, reason, given_up_at)
-            select 1, 1000000 + i, '470' || i, true, 'ledger.commands', 'ledger.post', gen_random_uuid(), 'urn:shop:payment_service',
+            select 1, 1000000 + i, '470' || i, true, 'ledger.commands', 'ledger.post', gen_random_uuid(), 'urn:shop:payment-service',
                    'ledger.post', now(), '', '', '{}', 'infinity', 'no queue is bound', now() from generate_series(1, 2) i""");
         console.database()
                 .execute(
-                        "insert into email_service.announcement values ('urn:shop:email_service', ?, ?, '1.0.0', ?, now())",
+                        "insert into email_service.announcement values ('urn:shop:email-service', ?, ?, '1.0.0', ?, now())",
                         "email.receipt.queue",
                         "order.confirmed",
                         CONTRACT);
@@ -202,10 +202,10 @@ final class Shop implements AutoCloseable {
         console.addService(schema);
         var service = console.run(
                 schema,
-                builder -> parts.apply(
-                        builder.broker(RabbitBroker.builder(broker.uri()).build())
-                                .store(PostgresStore.of(connections, schema))
-                                .recordHistory(true)));
+                builder -> parts.apply(builder.source("urn:shop:" + schema.replace('_', '-'))
+                        .broker(RabbitBroker.builder(broker.uri()).build())
+                        .store(PostgresStore.of(connections, schema))
+                        .recordHistory(true)));
         services.add(service);
         addPastCounts(schema);
         return service;

@@ -128,7 +128,7 @@ class FlowPagesTest {
     void the_map_of_many_queues_draws_those_with_trouble_and_the_table_lists_all(TestConsole console) {
         console.database()
                 .execute(
-                        "insert into orders.service_queue select 'urn:test', 'q' || n, null, true from generate_series(1, 200) n");
+                        "insert into orders.service_queue select 'urn:test:orders', 'q' || n, null, true from generate_series(1, 200) n");
         Rows.of(console, ORDERS).deadLetters("q177", "Boom", 2);
 
         var page = settled(console.viewer(), "flow");

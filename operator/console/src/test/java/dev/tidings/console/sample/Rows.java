@@ -32,23 +32,23 @@ public record Rows(TestConsole console, String schema) {
 
     public Rows publishes(String type) {
         return execute(
-                "insert into %s.service_publication values ('urn:test', ?, 'event', ?, ?, true)",
+                "insert into %s.service_publication values ('urn:test:%s', ?, 'event', ?, ?, true)",
                 type, exchange(type), type);
     }
 
     /** @param types or patterns */
     public Rows consumes(String queue, String... types) {
-        execute("insert into %s.service_queue values ('urn:test', ?, null, true)", queue);
+        execute("insert into %s.service_queue values ('urn:test:%s', ?, null, true)", queue);
         for (var type : types)
             execute(
-                    "insert into %s.service_binding values ('urn:test', ?, ?, ?, ?)",
+                    "insert into %s.service_binding values ('urn:test:%s', ?, ?, ?, ?)",
                     queue, type.contains("*") ? "" : type, exchange(type), type);
         return this;
     }
 
     public Rows announces(String queue, String type, String version, String contract) {
         return execute(
-                "insert into %s.announcement values ('urn:test ' || ?, ?, ?, ?, ?, now())",
+                "insert into %s.announcement values ('urn:test:%s ' || ?, ?, ?, ?, ?, now())",
                 version, queue, type, version, contract);
     }
 

@@ -35,7 +35,12 @@ public record Found(List<Hit> hits, Hit.@Nullable Match story, List<Stop> stops,
             String position) {
 
         public String sentence() {
-            var things = place.things() + " of " + service;
+            return sentence(service);
+        }
+
+        /** @param shownName the name to show for the service */
+        public String sentence(String shownName) {
+            var things = place.things() + " of " + shownName;
             return switch (why) {
                 case TIME ->
                     String.format(Locale.ROOT, "The time was up after %,d %s", rows, things)

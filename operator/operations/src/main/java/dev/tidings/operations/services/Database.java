@@ -1,6 +1,7 @@
 package dev.tidings.operations.services;
 
 import dev.tidings.TidingsException;
+import dev.tidings.operations.Service;
 import dev.tidings.operations.access.DatabaseReason;
 import dev.tidings.operations.access.OldTables;
 import dev.tidings.operations.doctor.PostgresInspection.Place;
@@ -32,7 +33,9 @@ public final class Database {
     /** A reason why the tables of a schema cannot be used. */
     record Flaw(String reason, String remedy) {}
 
-    record Schema(String name, @Nullable Flaw flaw) {}
+    /** @param application null if it is unknown */
+    record Schema(
+            String name, @Nullable Flaw flaw, @Nullable String application) {}
 
     private record Look(List<Schema> schemas, long at) {}
 
@@ -86,11 +89,20 @@ public final class Database {
         try {
             var schemas = new ArrayList<Schema>();
             for (var schema : chosen.isEmpty() ? StoreInspection.schemas(source) : chosen)
-                schemas.add(new Schema(schema, flawOf(StoreInspection.of(source, schema))));
+                schemas.add(new Schema(schema, flawOf(StoreInspection.of(source, schema)), applicationOf(schema)));
             last = new Look(List.copyOf(schemas), System.nanoTime());
             return null;
         } catch (TidingsException e) {
             return outage(about(), cause(e));
+        }
+    }
+
+    private @Nullable String applicationOf(String schema) {
+        try {
+            return ApplicationName.read(new Service(schema, source, schema));
+        } catch (SQLException e) { // the former name stays; the questions to the service report a lasting failure
+            for (var former : known()) if (former.name().equals(schema)) return former.application();
+            return null;
         }
     }
 

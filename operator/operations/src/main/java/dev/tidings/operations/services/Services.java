@@ -20,9 +20,11 @@ import dev.tidings.postgres.StoreInspection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -123,6 +125,25 @@ public final class Services implements AutoCloseable {
         return databases.stream()
                 .flatMap(database -> database.known().stream().map(schema -> nameOf(database, schema.name())))
                 .toList();
+    }
+
+    /**
+     * Maps each of {@link #names()} to the name that people read: that of its application, if the service has recorded
+     * one. Services of equal applications get their own names in brackets. It asks no database.
+     */
+    public Map<String, String> shownNames() {
+        var shown = new HashMap<String, String>();
+        for (var database : databases)
+            for (var schema : database.known()) {
+                var name = nameOf(database, schema.name());
+                shown.put(name, Objects.requireNonNullElse(schema.application(), name));
+            }
+        var wanted = List.copyOf(shown.values());
+        shown.replaceAll(
+                (name, application) -> application.equals(name) || Collections.frequency(wanted, application) == 1
+                        ? application
+                        : application + " (" + name + ")");
+        return shown;
     }
 
     /**

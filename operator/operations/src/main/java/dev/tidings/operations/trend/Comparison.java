@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,24 +63,29 @@ public record Comparison(Period period, List<ServiceTrend> services, boolean isC
 
     /** Returns the reason for the answer, the sums, and the gaps in the counts. */
     public String explanation() {
+        return explanation(UnaryOperator.identity());
+    }
+
+    /** @param naming returns the name to show for a service */
+    public String explanation(UnaryOperator<String> naming) {
         var text = new StringJoiner(" ");
         services.stream()
                 .filter(each -> each.direction() == direction())
                 .min(Comparator.comparing(ServiceTrend::decisive, Change.WORST_FIRST))
-                .map(this::reason)
+                .map(each -> reason(each, naming))
                 .ifPresent(text::add);
         var now = now();
         if (now.isKnown())
             text.add("Instances reported " + Sentences.count(now.handled(), "handled message") + ", "
                     + Sentences.count(now.failed(), "failed attempt") + " and "
                     + Sentences.count(now.parked(), "parked message") + ".");
-        named(each -> !each.total().isReported())
+        named(naming, each -> !each.total().isReported())
                 .ifPresent(names -> text.add("No instance of " + names + " reports now."));
-        named(each -> each.total().isReported() && each.direction() == Direction.UNKNOWN)
+        named(naming, each -> each.total().isReported() && each.direction() == Direction.UNKNOWN)
                 .ifPresent(names -> text.add(
                         "The counts of " + names + " cover too little time for a comparison, which needs most of the "
                                 + period.word() + " before."));
-        named(each -> each.total().now().partial() > 0)
+        named(naming, each -> each.total().now().partial() > 0)
                 .ifPresent(names ->
                         text.add("Some instances of " + names + " did not report, so the real figures may be higher."));
         if (!isComplete) text.add("Services that did not answer are left out.");
@@ -90,7 +96,7 @@ public record Comparison(Period period, List<ServiceTrend> services, boolean isC
         return services.stream().map(each -> each.total().now()).reduce(Counts.UNKNOWN, Counts::plus);
     }
 
-    private @Nullable String reason(ServiceTrend service) {
+    private @Nullable String reason(ServiceTrend service, UnaryOperator<String> naming) {
         var change = service.decisive();
         boolean isWorse = change.direction() == Direction.WORSE;
         var measure =
@@ -102,13 +108,18 @@ public record Comparison(Period period, List<ServiceTrend> services, boolean isC
             case PARKED -> "parked messages";
             case OLDEST -> "the oldest age";
         };
-        return "In " + (change.queue().isEmpty() ? "" : change.queue() + " of ") + service.service() + ", " + figure
+        return "In " + (change.queue().isEmpty() ? "" : change.queue() + " of ") + naming.apply(service.service())
+                + ", " + figure
                 + (isWorse ? " rose" : " fell") + " to " + measure.text(change.now()) + ", from "
                 + measure.text(change.before()) + " in the " + period.word() + " before.";
     }
 
-    private Optional<String> named(Predicate<ServiceTrend> test) {
-        var names = services.stream().filter(test).map(ServiceTrend::service).toList();
+    private Optional<String> named(UnaryOperator<String> naming, Predicate<ServiceTrend> test) {
+        var names = services.stream()
+                .filter(test)
+                .map(ServiceTrend::service)
+                .map(naming)
+                .toList();
         if (names.size() > NAMED) return Optional.of(names.size() + " services");
         if (names.size() < 2) return names.stream().findFirst();
         return Optional.of(String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast());
