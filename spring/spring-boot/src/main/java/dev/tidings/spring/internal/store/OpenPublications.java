@@ -20,7 +20,7 @@ final class OpenPublications {
     /** A listener's id is its class, its method and its parameters. */
     private static final String LISTENERS = """
             select distinct split_part(listener_id, '(', 1)
-              from (select listener_id from %s where completion_date is null limit 10000) open""";
+              from (select listener_id from {table} where completion_date is null limit 10000) open""";
 
     private OpenPublications() {}
 
@@ -35,7 +35,7 @@ final class OpenPublications {
         var jdbc = new JdbcTemplate(database);
         try {
             if (!Boolean.TRUE.equals(jdbc.queryForObject(READABLE, Boolean.class, table))) return;
-            for (var listener : jdbc.queryForList(LISTENERS.formatted(table), String.class))
+            for (var listener : jdbc.queryForList(LISTENERS.replace("{table}", table), String.class))
                 if (handlers.contains(listener))
                     log.warn(
                             "{} has open publications of Spring Modulith in {}, which Tidings does not deliver. When all former"
