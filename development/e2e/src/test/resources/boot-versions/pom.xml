@@ -13,6 +13,12 @@
   <version>1.0</version>
 
   <dependencies>
+    <!-- First, so that its version of Jackson wins. -->
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-console</artifactId>
+      <version>@tidings@</version>
+    </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot-starter</artifactId>
@@ -26,11 +32,6 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot-test</artifactId>
-      <version>@tidings@</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.tidings</groupId>
-      <artifactId>tidings-console</artifactId>
       <version>@tidings@</version>
     </dependency>
     <dependency>

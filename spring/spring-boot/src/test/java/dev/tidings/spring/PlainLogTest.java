@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.springframework.scheduling.support.DelegatingErrorHandlingRunnable;
+import dev.tidings.Tidings;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import dev.tidings.EventType;
 import dev.tidings.Publisher;
 import dev.tidings.Subscription;
@@ -187,6 +191,9 @@ class PlainLogTest {
         var application = harbour.application().withPropertyValues("tidings.scan-packages=dev.tidings.slips");
 
         application.run(context -> {
+            Executor ofSpring = task -> Thread.startVirtualThread(new DelegatingErrorHandlingRunnable(task, e -> {}));
+            assertThatThrownBy(CompletableFuture.supplyAsync(context.getBean(Tidings.class)::events, ofSpring)::join)
+                    .hasMessageContaining("spring.datasource.url");
             var publisher = context.getBean(Publisher.class);
             assertThatThrownBy(() -> publisher.publish(new Unmarked("Argo")))
                     .hasMessageContainingAll("Unmarked", "@EventType", "tidings.events")

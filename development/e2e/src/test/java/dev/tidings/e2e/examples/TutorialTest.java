@@ -34,6 +34,7 @@ class TutorialTest {
 
     private static final Path WORK = Path.of("target", "tutorial").toAbsolutePath();
     private static final Path PROJECT = WORK.resolve("project");
+    private static final String PAGE = "getting-started-spring.md";
     private static final String JAR = "target/welcome-1.0.jar";
     private static final String RABBITMQ = "amqp-client|tidings-rabbitmq|netty";
     private static final String KAFKA = "kafka";
@@ -55,6 +56,10 @@ class TutorialTest {
         try (var application = start(fromClasses())) {
             assertMailsAndParks(application);
             application.awaitOutput("Tidings console: http://127.0.0.1:");
+        }
+
+        try (var inAnImage = new UserApplication(Files.createDirectory(PROJECT.resolve("image")), fromClasses("-Dspring.main.web-application-type=none"))) {
+            assertThat(inAnImage.awaitOutput("APPLICATION FAILED TO START")).contains("outside its project's directory");
         }
 
         try (var jar = new ZipFile(PROJECT.resolve(JAR).toFile())) {
@@ -117,11 +122,11 @@ class TutorialTest {
 
     private static void build(UnaryOperator<String> edit, String... first) throws IOException, InterruptedException {
         Tools.emptied(PROJECT);
-        write("pom.xml", edit.apply(block("xml")));
-        write("src/main/resources/application.properties", block("properties"));
+        write("pom.xml", edit.apply(block(PAGE, "xml")));
+        write("src/main/resources/application.properties", block(PAGE, "properties"));
         write(
                 "src/main/java/org/example/welcome/WelcomeApplication.java",
-                "package org.example.welcome;\n" + block("java"));
+                "package org.example.welcome;\n" + block(PAGE, "java"));
         var goals = new ArrayList<>(List.of(first));
         goals.addAll(List.of("package", "dependency:build-classpath", "-Dmdep.outputFile=class-path.txt"));
         Tools.maven(PROJECT, repository, WORK.resolve("maven.log"), goals.toArray(String[]::new));
@@ -130,8 +135,9 @@ class TutorialTest {
                 Files.createDirectories(SharedPrograms.POSTGRESQL));
     }
 
-    private static String block(String language) throws IOException {
-        var page = Files.readString(Checkout.file("docs/guide/getting-started-spring.md"));
+    /** Returns the first block of code in this language on a page of the guide. */
+    static String block(String name, String language) throws IOException {
+        var page = Files.readString(Checkout.file("docs/guide", name));
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(page)
                 .results()
@@ -159,7 +165,7 @@ class TutorialTest {
     private static List<String> fromClasses(String... options) throws IOException {
         var all = new ArrayList<>(List.of(options));
         all.addAll(List.of(
-                "-cp", "target/classes" + File.pathSeparator + classPath(), "org.example.welcome.WelcomeApplication"));
+                "-cp", PROJECT.resolve("target/classes") + File.pathSeparator + classPath(), "org.example.welcome.WelcomeApplication"));
         return all;
     }
 

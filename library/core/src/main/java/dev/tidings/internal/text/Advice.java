@@ -5,10 +5,12 @@ public final class Advice {
 
     private Advice() {}
 
-    /** Returns the second text if the call has come through the Spring Boot starter. */
+    /** Returns the second text if the starter is present, and the call has come through it or through Spring. */
     public static String either(String withBuilder, String withSpring) {
-        boolean isSpring = StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("dev.tidings.spring.")));
+        boolean isSpring = Advice.class.getResource("/dev/tidings/spring/Subscribe.class") != null
+                && StackWalker.getInstance()
+                        .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                                .anyMatch(name -> name.startsWith("dev.tidings.spring.") || name.startsWith("org.springframework.")));
         return isSpring ? withSpring : withBuilder;
     }
 

@@ -1,5 +1,7 @@
 package dev.tidings.spring.dev;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -22,18 +24,26 @@ final class ConfiguredDatabase {
     private ConfiguredDatabase() {}
 
     /** Returns the first sign as a clause for the log, or null. */
-    static @Nullable String signIn(ConfigurableApplicationContext context) {
+    static @Nullable String signIn(ConfigurableApplicationContext context, boolean isTest) {
         var property = propertyIn(context.getEnvironment());
         if (property != null) return property + " is set";
         var bean = beanIn(context.getBeanFactory());
         if (bean != null) return "the application has the bean " + bean;
-        var code = String.valueOf(ConfiguredDatabase.class.getResource("ConfiguredDatabase.class"));
-        return code.contains("BOOT-INF/") || code.contains("WEB-INF/")
-                ? "the application runs from its archive. Set spring.datasource.url"
-                : null;
+        return isTest || runsInItsProject()
+                ? null
+                : "the application runs from its archive, or outside its project's directory. Set spring.datasource.url";
     }
 
-    private static @Nullable String propertyIn(ConfigurableEnvironment environment) {
+    /** Some tools put optional dependencies into an image, where a missing URL must stop the start. */
+    private static boolean runsInItsProject() {
+        var code = String.valueOf(ConfiguredDatabase.class.getResource("ConfiguredDatabase.class"));
+        return !code.contains("BOOT-INF/")
+                && !code.contains("WEB-INF/")
+                && Stream.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
+                        .anyMatch(file -> Files.exists(Path.of(file)));
+    }
+
+    static @Nullable String propertyIn(ConfigurableEnvironment environment) {
         for (var source : ConfigurationPropertySources.get(environment)) {
             if (!(source instanceof IterableConfigurationPropertySource names)) continue;
             for (var name : names)

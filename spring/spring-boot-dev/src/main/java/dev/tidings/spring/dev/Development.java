@@ -1,5 +1,7 @@
 package dev.tidings.spring.dev;
 
+import org.springframework.context.event.ContextRefreshedEvent;
+import dev.tidings.ConfigurationException;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +35,7 @@ final class Development implements ApplicationContextInitializer<ConfigurableApp
     }
 
     private static void provideDatabase(Object properties, ConfigurableApplicationContext context, boolean isTest) {
-        var reason = ConfiguredDatabase.signIn(context);
+        var reason = ConfiguredDatabase.signIn(context, isTest);
         if (reason != null) {
             log.info("no database for development starts, because {}", reason);
             return;
@@ -43,5 +45,16 @@ final class Development implements ApplicationContextInitializer<ConfigurableApp
         new BeanWrapperImpl(properties)
                 .setPropertyValues(Map.of("url", login.url(), "username", login.user(), "password", login.password()));
         if (!isTest) context.addApplicationListener(new DevelopmentConsole(context));
+        context.addApplicationListener(event -> {
+            if (event instanceof ContextRefreshedEvent) refuseLateDatabase(context);
+        });
+    }
+
+    /** A servlet filter can need the DataSource before a {@code DynamicPropertyRegistrar} has run. */
+    private static void refuseLateDatabase(ConfigurableApplicationContext context) {
+        var property = ConfiguredDatabase.propertyIn(context.getEnvironment());
+        if (property != null)
+            throw new ConfigurationException(property + " was set after the DataSource had been created with the database for"
+                    + " development. Set it earlier, as @DynamicPropertySource and @ServiceConnection do.");
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Publisher;
 import dev.tidings.Tidings;
@@ -129,6 +131,15 @@ class DevelopmentTest {
                                 })),
                 "the application has the bean own",
                 output);
+    }
+
+    @Test
+    void a_database_that_is_named_too_late_fails_the_start() {
+        var application = application().initializers((GenericApplicationContext context) -> context.registerBean(
+                SmartInitializingSingleton.class,
+                () -> () -> TestPropertyValues.of("spring.datasource.url=" + NOWHERE).applyTo(context)));
+
+        assertThat(catchThrowable(() -> application.run().close())).hasMessageContaining("spring.datasource.url was set after");
     }
 
     /** Docker Compose and {@code @ServiceConnection} define such a bean. */

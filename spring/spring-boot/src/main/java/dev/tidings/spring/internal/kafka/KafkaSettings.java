@@ -83,7 +83,7 @@ record KafkaSettings(Map<String, Object> producer, Map<String, Object> consumer,
                     key,
                     "is not set",
                     "Set it to nodes of the cluster, such as localhost:9092. The environment variable is"
-                            + " SPRING_KAFKA_BOOTSTRAP_SERVERS." + Containers.advice("spring-boot-starter-kafka"));
+                            + " SPRING_KAFKA_BOOTSTRAP_SERVERS." + Containers.advice("kafka"));
         if (Collections.disjoint(serversOf(producer), serversOf(consumer)))
             throw new InvalidPropertyException(
                     key,

@@ -1,5 +1,7 @@
 package dev.tidings.spring.internal.messaging;
 
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.event.TransactionPhase;
 import dev.tidings.ConfigurationException;
 import dev.tidings.spring.Subscribe;
 import dev.tidings.spring.internal.transaction.AspectWatch;
@@ -48,6 +50,19 @@ public record SubscribeMethods(ConfigurableListableBeanFactory beans, List<Subsc
                         + " type lacks, so the method would get no messages. Declare " + beanClass.getName()
                         + " as the return type of its @Bean method.");
         });
+    }
+
+    /** Returns the methods that listen after a commit and have no queue, each as its class and its name. */
+    public List<String> listenersAfterCommit() {
+        MethodIntrospector.MetadataLookup<Boolean> listens = method -> {
+            var listener = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
+            boolean isAfterCommit = listener != null && listener.phase() == TransactionPhase.AFTER_COMMIT;
+            return isAfterCommit && !AnnotatedElementUtils.hasAnnotation(method, Subscribe.class) ? true : null;
+        };
+        return candidates(beans).values().stream()
+                .flatMap(type -> MethodIntrospector.selectMethods(type, listens).keySet().stream()
+                        .map(method -> type.getName() + "." + method.getName()))
+                .toList();
     }
 
     /** A handler may call any bean. Call this after the beans of the handlers have their own watch. */

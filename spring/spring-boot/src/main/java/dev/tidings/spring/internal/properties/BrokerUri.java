@@ -21,7 +21,7 @@ public final class BrokerUri {
                     URI_KEY,
                     "is not set",
                     URI_REMEDY + " Or set spring.rabbitmq.host and its credentials."
-                            + Containers.advice("spring-boot-starter-amqp")
+                            + Containers.advice("rabbitmq")
                             + " To run without RabbitMQ, set tidings.broker.type=postgres or kafka.");
         return parsed(uri);
     }

@@ -40,6 +40,14 @@ class StartersTest {
                         .hasMessageContaining("postgres and rabbitmq"));
     }
 
+    @Test
+    void the_advice_for_containers_names_the_starter_of_this_version_of_boot() {
+        assertThat(Containers.advice("rabbitmq", "3.5.16")).isEmpty();
+        assertThat(Containers.advice("rabbitmq", "4.1.2")).endsWith("spring-boot-starter-amqp.");
+        assertThat(Containers.advice("rabbitmq", "4.2.1")).endsWith("spring-boot-starter-rabbitmq.");
+        assertThat(Containers.advice("kafka", "4.1.2")).endsWith("spring-boot-starter-kafka.");
+    }
+
     private ApplicationContextRunner with(String... starters) throws IOException {
         var markers = Files.createDirectories(jars.resolve("META-INF/tidings"));
         for (var each : starters) Files.createFile(markers.resolve("starter-" + each));
