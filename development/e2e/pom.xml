@@ -88,7 +88,7 @@
       <artifactId>tidings-opentelemetry</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Maven must build these two for the projects of users. Their jars would change the applications of other tests. -->
+    <!-- Maven must build these three for the projects of users. Their jars would change the applications of other tests. -->
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot-dev</artifactId>
@@ -105,6 +105,19 @@
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot-starter-kafka</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-spring-boot-starter-rabbitmq</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -21,6 +21,12 @@
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-rabbitmq</artifactId>
     </dependency>
+    <!-- Without it, an application would start without outbox and inbox. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
     <!-- Direct, so that this version wins over that of other modules: Spring Boot 3.5 does not manage Jackson 3. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -10,16 +10,12 @@
 
   <artifactId>tidings-spring-boot-starter</artifactId>
   <name>Tidings: spring-boot-starter</name>
-  <description>The starter for RabbitMQ under its first name</description>
+  <description>Tidings for a Spring Boot service on RabbitMQ, with or without a database</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.tidings</groupId>
-      <artifactId>tidings-spring-boot-starter-rabbitmq</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.tidings</groupId>

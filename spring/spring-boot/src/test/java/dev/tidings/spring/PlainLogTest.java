@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.springframework.scheduling.support.DelegatingErrorHandlingRunnable;
-import dev.tidings.Tidings;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import dev.tidings.EventType;
 import dev.tidings.Publisher;
 import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.Transaction;
 import dev.tidings.sailors.SailorNamed;
 import dev.tidings.slips.Lookout;
@@ -20,6 +17,8 @@ import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Fleet.ShipSighted;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,6 +29,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.support.DelegatingErrorHandlingRunnable;
 import org.springframework.transaction.support.TransactionOperations;
 
 /** The application's own log and errors lead to the fix. */
@@ -113,7 +113,8 @@ class PlainLogTest {
                         .contains(
                                 "started urn:tidings:app:harbour, transport=postgresql",
                                 "subscribed pilot.queue to ship.sighted",
-                                "types without a handler here: whale.sighted"));
+                                "types without a handler here: whale.sighted")
+                        .doesNotContainPattern("started urn:tidings:app:harbour.*\\R.*there is no store"));
     }
 
     @Test
@@ -126,6 +127,7 @@ class PlainLogTest {
 
         application.run(context -> assertThat(log.getAll())
                 .contains("subscribed queue-19 ", "20 further subscriptions")
+                .containsPattern("started urn:tidings:app:harbour.*\\R.*there is no store")
                 .doesNotContain("subscribed queue-20 "));
     }
 

@@ -46,10 +46,13 @@ class MoveFromModulithTest {
             try (var moved = start("new", database, REPUBLISH, "d", "e")) {
                 assertThat(moved.awaitOutput("The shop is open"))
                         .contains("com.acme.inventory.Inventory.on has open publications", REPUBLISH)
-.contains("com.acme.orders.Forgotten.on is a @TransactionalEventListener")
+                        .contains("com.acme.orders.Forgotten.on is a @TransactionalEventListener")
                         .doesNotContain("Billing.on has open publications", "listener annotation");
 
-                jdbc.update("update event_publication set status = 'RESUBMITTED' where completion_date is null"); // by a killed instance
+                jdbc.update(
+                        "update event_publication set status = 'RESUBMITTED' where completion_date is null"); // by a
+                // killed
+                // instance
                 jdbc.update(TutorialTest.block("from-spring-modulith.md", "sql"));
                 try (var draining = start("old", database, REPUBLISH)) {
                     draining.awaitOutput("The shop is open");

@@ -58,8 +58,11 @@ class TutorialTest {
             application.awaitOutput("Tidings console: http://127.0.0.1:");
         }
 
-        try (var inAnImage = new UserApplication(Files.createDirectory(PROJECT.resolve("image")), fromClasses("-Dspring.main.web-application-type=none"))) {
-            assertThat(inAnImage.awaitOutput("APPLICATION FAILED TO START")).contains("outside its project's directory");
+        try (var inAnImage = new UserApplication(
+                Files.createDirectory(PROJECT.resolve("image")),
+                fromClasses("-Dspring.main.web-application-type=none"))) {
+            assertThat(inAnImage.awaitOutput("APPLICATION FAILED TO START"))
+                    .contains("outside its project's directory");
         }
 
         try (var jar = new ZipFile(PROJECT.resolve(JAR).toFile())) {
@@ -110,14 +113,11 @@ class TutorialTest {
     }
 
     private static String withStarter(String transport, String pom) {
-        var more = "<dependency><groupId>%s</groupId><artifactId>%s</artifactId></dependency>";
+        var more = "<dependency><groupId>dev.tidings</groupId><artifactId>%s</artifactId></dependency>";
         return pom.replace("starter-postgres", "starter-" + transport)
                 .replaceFirst(
                         "(?m)^  </dependencies>",
-                        more.formatted("dev.tidings", "tidings-console")
-                                + more.formatted("dev.tidings", "tidings-spring-boot-test")
-                                + more.formatted("org.springframework.boot", "spring-boot-starter-jdbc")
-                                + "$0");
+                        more.formatted("tidings-console") + more.formatted("tidings-spring-boot-test") + "$0");
     }
 
     private static void build(UnaryOperator<String> edit, String... first) throws IOException, InterruptedException {
@@ -165,7 +165,9 @@ class TutorialTest {
     private static List<String> fromClasses(String... options) throws IOException {
         var all = new ArrayList<>(List.of(options));
         all.addAll(List.of(
-                "-cp", PROJECT.resolve("target/classes") + File.pathSeparator + classPath(), "org.example.welcome.WelcomeApplication"));
+                "-cp",
+                PROJECT.resolve("target/classes") + File.pathSeparator + classPath(),
+                "org.example.welcome.WelcomeApplication"));
         return all;
     }
 
@@ -177,7 +179,7 @@ class TutorialTest {
     }
 
     private void assertMailsAndParks(UserApplication application) throws IOException, InterruptedException {
-        application.awaitOutput("Started WelcomeApplication");
+        assertThat(application.awaitOutput("Started WelcomeApplication")).doesNotContain("there is no store");
         try (var http = HttpClient.newHttpClient()) {
             for (var email : List.of("ada@example.org", "no address")) {
                 var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/users"))

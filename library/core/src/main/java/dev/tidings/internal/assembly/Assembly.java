@@ -182,7 +182,8 @@ public final class Assembly {
             parts.add(Part.startedBy(projections::start)
                     .at(STOP_LOOPS, projections::stop)
                     .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
-        parts.add(Part.startedBy(() -> StartSummary.log(source, broker.system(), housekeeping.description())));
+        parts.add(Part.startedBy(
+                () -> StartSummary.log(source, broker.system(), store != null, housekeeping.description())));
         // A simulated process has no JVM of its own.
         if (application.hasWork() && environment.equals(Environment.system())) parts.add(keepAlive());
         this.lifecycle = new Lifecycle(parts, settings.drainTimeout(), environment);

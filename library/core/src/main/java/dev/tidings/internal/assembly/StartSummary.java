@@ -21,10 +21,11 @@ final class StartSummary {
 
     private StartSummary() {}
 
-    static void log(URI source, String transport, ServiceDescription description) {
+    static void log(URI source, String transport, boolean hasStore, ServiceDescription description) {
         var queues =
                 description.queues().stream().sorted(comparing(Queue::name)).toList();
         log.info("started {}, transport={} subscriptions={}", source, transport, queues.size());
+        if (!hasStore) log.info("there is no store, so events leave before the commit, and can take effect twice");
         for (int i = 0; i < queues.size(); i++) {
             var queue = queues.get(i);
             var types = queue.bindings().stream().map(StartSummary::nameOf).collect(toCollection(TreeSet::new));

@@ -10,7 +10,8 @@ public final class Advice {
         boolean isSpring = Advice.class.getResource("/dev/tidings/spring/Subscribe.class") != null
                 && StackWalker.getInstance()
                         .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                                .anyMatch(name -> name.startsWith("dev.tidings.spring.") || name.startsWith("org.springframework.")));
+                                .anyMatch(name -> name.startsWith("dev.tidings.spring.")
+                                        || name.startsWith("org.springframework.")));
         return isSpring ? withSpring : withBuilder;
     }
 

@@ -1,6 +1,5 @@
 package dev.tidings.spring.dev;
 
-import org.springframework.context.event.ContextRefreshedEvent;
 import dev.tidings.ConfigurationException;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -9,6 +8,8 @@ import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Gives Boot's {@code DataSourceProperties} a database if the application has none. That bean is created after Docker
@@ -23,6 +24,12 @@ final class Development implements ApplicationContextInitializer<ConfigurableApp
     public void initialize(ConfigurableApplicationContext context) {
         boolean isTest = StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("org.springframework.test.")));
+        // A slice such as @DataJpaTest would look for H2.
+        if (isTest && ConfiguredDatabase.propertyIn(context.getEnvironment()) == null)
+            context.getEnvironment()
+                    .getPropertySources()
+                    .addLast(new MapPropertySource(
+                            "tidingsDevelopment", Map.of("spring.test.database.replace", "none")));
         context.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
@@ -54,7 +61,8 @@ final class Development implements ApplicationContextInitializer<ConfigurableApp
     private static void refuseLateDatabase(ConfigurableApplicationContext context) {
         var property = ConfiguredDatabase.propertyIn(context.getEnvironment());
         if (property != null)
-            throw new ConfigurationException(property + " was set after the DataSource had been created with the database for"
-                    + " development. Set it earlier, as @DynamicPropertySource and @ServiceConnection do.");
+            throw new ConfigurationException(
+                    property + " was set after the DataSource had been created with the database for"
+                            + " development. Set it earlier, as @DynamicPropertySource and @ServiceConnection do.");
     }
 }

@@ -1,5 +1,6 @@
 package dev.tidings.spring.dev;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.embedded.EmbeddedStartException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ final class Servers {
     /** Returns the application's database, which keeps its rows until the build directory is cleaned. */
     static synchronized Login keptDatabase(String application) {
         var directory = HOME.resolve("applications").resolve(application.replaceAll("[^\\w-]", "_"));
-        var server = ofApplications.computeIfAbsent(directory, Servers::start);
+        var server = ofApplications.computeIfAbsent(directory, Servers::startOnce);
         log.warn(
                 "no database is configured, so one for development has started: url={} user={} directory={}",
                 server.jdbcUrl(),
@@ -74,9 +75,24 @@ final class Servers {
             try {
                 return start(HOME.resolve("tests").resolve(String.valueOf(jvm)));
             } catch (EmbeddedStartException e) {
-                if (jvm == MOST_TEST_JVMS || !String.valueOf(e.getMessage()).contains("is in use")) throw e;
+                if (jvm == MOST_TEST_JVMS || !isInUse(e)) throw e;
             }
         }
+    }
+
+    private static EmbeddedDatabase startOnce(Path directory) {
+        try {
+            return start(directory);
+        } catch (EmbeddedStartException e) {
+            if (!isInUse(e)) throw e;
+            throw new ConfigurationException(
+                    "This application runs already, with the database for development in " + directory
+                            + ". Stop it. Or give this instance the spring.datasource.url from its log, with the user and password tidings.");
+        }
+    }
+
+    private static boolean isInUse(EmbeddedStartException failure) {
+        return String.valueOf(failure.getMessage()).contains("is in use");
     }
 
     private static EmbeddedDatabase start(Path directory) {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Publisher;
 import dev.tidings.Tidings;
@@ -20,6 +18,10 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -28,10 +30,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -135,11 +139,27 @@ class DevelopmentTest {
 
     @Test
     void a_database_that_is_named_too_late_fails_the_start() {
-        var application = application().initializers((GenericApplicationContext context) -> context.registerBean(
-                SmartInitializingSingleton.class,
-                () -> () -> TestPropertyValues.of("spring.datasource.url=" + NOWHERE).applyTo(context)));
+        var application = application()
+                .initializers((GenericApplicationContext context) -> context.registerBean(
+                        SmartInitializingSingleton.class,
+                        () -> () -> TestPropertyValues.of("spring.datasource.url=" + NOWHERE)
+                                .applyTo(context)));
 
-        assertThat(catchThrowable(() -> application.run().close())).hasMessageContaining("spring.datasource.url was set after");
+        assertThat(catchThrowable(() -> application.run().close()))
+                .hasMessageContaining("spring.datasource.url was set after");
+    }
+
+    @Test
+    void a_second_instance_is_told_of_the_first() throws IOException {
+        var directory = Files.createDirectories(Path.of("target/tidings-dev/applications/twice"));
+        try (var first =
+                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            first.lock();
+
+            assertThat(catchThrowable(() ->
+                            application().run("--spring.application.name=twice").close()))
+                    .hasMessageContaining("This application runs already");
+        }
     }
 
     /** Docker Compose and {@code @ServiceConnection} define such a bean. */

@@ -1,7 +1,5 @@
 package dev.tidings.spring.internal.messaging;
 
-import org.springframework.transaction.event.TransactionalEventListener;
-import org.springframework.transaction.event.TransactionPhase;
 import dev.tidings.ConfigurationException;
 import dev.tidings.spring.Subscribe;
 import dev.tidings.spring.internal.transaction.AspectWatch;
@@ -19,6 +17,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
 
 /** The {@link Subscribe} methods of all beans. The search reads classes and creates no bean. */
 public record SubscribeMethods(ConfigurableListableBeanFactory beans, List<SubscribeMethod> all) {

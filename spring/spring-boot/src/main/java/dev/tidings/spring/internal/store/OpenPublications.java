@@ -1,13 +1,13 @@
 package dev.tidings.spring.internal.store;
 
-import dev.tidings.spring.internal.properties.ClassPath;
-import dev.tidings.internal.text.LogText;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
 import dev.tidings.Subscription;
+import dev.tidings.internal.text.LogText;
 import dev.tidings.spring.internal.messaging.SubscribeMethods;
+import dev.tidings.spring.internal.properties.ClassPath;
+import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;

@@ -25,9 +25,11 @@ import org.springframework.dao.DataAccessResourceFailureException;
 record StoreTables(
         DataSource dataSource, String schema, @Nullable StoreMigration migration, boolean wanted) {
 
-    private static final String WITHOUT_DATABASE = "Set it to false to work without outbox and inbox: events then leave"
-            + " before the commit and are handled at least once. Or define your own Store bean."
-            + " Ordered subscriptions and sagas need a store: for them, move the service's data to PostgreSQL.";
+    private static final String WITHOUT_DATABASE =
+            "Point spring.datasource.url at PostgreSQL. Only with RabbitMQ or Kafka there is another way. "
+                    + "Set it to false to work without outbox and inbox: events then leave"
+                    + " before the commit and are handled at least once. Or define your own Store bean."
+                    + " Ordered subscriptions and sagas need a store: for them, move the service's data to PostgreSQL.";
 
     /**
      * Returns a store whose tables are ready, or will be as soon as the database answers.
