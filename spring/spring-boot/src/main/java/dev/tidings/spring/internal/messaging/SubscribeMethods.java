@@ -76,10 +76,8 @@ public record SubscribeMethods(ConfigurableListableBeanFactory beans, List<Subsc
         for (var beanName : beans.getBeanNamesForType(Object.class, true, false)) {
             if (ScopedProxyUtils.isScopedTarget(beanName)) continue; // its proxy is a bean as well
             var beanClass = targetClass(beans, beanName);
-            // Most beans are Spring's own, and reading their methods would slow the start.
-            if (beanClass != null
-                    && !beanClass.getName().startsWith("org.springframework.")
-                    && AnnotationUtils.isCandidateClass(beanClass, Subscribe.class)) classes.put(beanName, beanClass);
+            if (beanClass != null && AnnotationUtils.isCandidateClass(beanClass, Subscribe.class))
+                classes.put(beanName, beanClass);
         }
         return classes;
     }
