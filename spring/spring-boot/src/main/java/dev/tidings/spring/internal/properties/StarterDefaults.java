@@ -46,7 +46,7 @@ public final class StarterDefaults implements ApplicationListener<ApplicationEnv
     public static void addTo(ConfigurableEnvironment environment) {
         var sources = environment.getPropertySources();
         sources.addLast(new MapPropertySource("tidingsDefaults", LAZY_CONNECTIONS));
-        sources.addLast(new MapPropertySource("tidingsStarter", Starters.defaults()));
+        Starters.addChoiceTo(sources);
         sources.addLast(new MapPropertySource("tidingsLoggingDefaults", FORMER_LOGGER));
         if (!environment.getProperty(EUREKA_ASKS, Boolean.class, false))
             sources.addLast(new MapPropertySource("tidingsHealthDefaults", ATTENTION_IN_THE_WHOLE));

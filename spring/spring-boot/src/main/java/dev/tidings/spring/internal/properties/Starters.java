@@ -3,7 +3,10 @@ package dev.tidings.spring.internal.properties;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -16,10 +19,21 @@ public final class Starters {
 
     private Starters() {}
 
-    /** Returns the choice of the only starter, or nothing. */
-    static Map<String, Object> defaults() {
+    /** Adds the choice of the only starter. It yields to later sources too, such as a {@code @PropertySource}. */
+    static void addChoiceTo(MutablePropertySources sources) {
         var transports = transports();
-        return transports.size() == 1 ? Map.of(TYPE, transports.getFirst()) : Map.of();
+        if (transports.size() != 1 || transports.contains("rabbitmq")) return;
+        sources.addLast(new MapPropertySource("tidingsStarter", Map.of(TYPE, transports.getFirst())) {
+            @Override
+            public @Nullable Object getProperty(String name) {
+                boolean isSetLater = TYPE.equals(name)
+                        && sources.stream()
+                                .dropWhile(source -> !equals(source))
+                                .skip(1)
+                                .anyMatch(source -> source.containsProperty(TYPE));
+                return isSetLater ? null : super.getProperty(name);
+            }
+        });
     }
 
     /** @throws InvalidPropertyException if several starters are present, and no property chooses among them */

@@ -8,10 +8,14 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.env.MapPropertySource;
 
 class StartersTest {
 
@@ -26,6 +30,18 @@ class StartersTest {
                 context -> assertThat(context).getFailure().hasMessageContaining("spring.kafka.bootstrap-servers"));
         application
                 .withPropertyValues("tidings.broker.type=postgres")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("has no DataSource"));
+    }
+
+    /** Spring puts {@code @PropertySource} and an application's default properties last. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rabbitmq", "kafka"})
+    void a_property_of_the_lowest_rank_wins_too(String starter) throws IOException {
+        var last = new MapPropertySource("last", Map.of("tidings.broker.type", "postgres"));
+
+        with(starter)
+                .withInitializer(
+                        context -> context.getEnvironment().getPropertySources().addLast(last))
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("has no DataSource"));
     }
 
