@@ -70,8 +70,8 @@ public final class KeyedFormat implements MessageFormat {
             if (isPersonal && stored != null && masterKeys.isEmpty())
                 throw new ConfigurationException(type.name()
                         + " has personal data, and there is no master key to encrypt it. Make one with `openssl rand -base64 32`,"
-                        + " and set "
-                        + Advice.either("Tidings.builder().masterKeys(…).", "tidings.personal-data.master-keys."));
+                        + " and set tidings.personal-data.master-keys"
+                        + Advice.either(", or Tidings.builder().masterKeys(…).", "."));
         }
         var masters = masterKeys.isEmpty() ? null : new MasterKeys(masterKeys);
         var keys = stored == null || masters == null ? null : new Keys(stored, masters, new ErasureTrial(format));
