@@ -9,6 +9,7 @@ import dev.tidings.internal.consumer.concurrency.Stopping;
 import dev.tidings.internal.consumer.failure.BrokerFailureSink;
 import dev.tidings.internal.consumer.failure.DeadLetterQueue;
 import dev.tidings.internal.consumer.failure.FailureClassifier;
+import dev.tidings.internal.consumer.failure.FailureClassifier.Destination;
 import dev.tidings.internal.consumer.failure.FailureSink;
 import dev.tidings.internal.consumer.failure.OwnParts;
 import dev.tidings.internal.consumer.failure.RepeatedFailures;
@@ -93,8 +94,13 @@ final class ConsumerFactory {
         // failure
         var own = new OwnParts(parts.broker(), parts.inbox(), callsOf(queue, OwnParts.ANSWERS_WITHIN), environment);
         var repeated = new RepeatedFailures(own, subscription.concurrency());
+        var withoutStore = broadcast == null ? Destination.DEAD_LETTER_QUEUE : Destination.LOG;
         var classifier = new FailureClassifier(
-                subscription.retryPolicy(), returns != null, repeated, gates.stopping(), environment);
+                subscription.retryPolicy(),
+                returns != null ? Destination.STORE : withoutStore,
+                repeated,
+                gates.stopping(),
+                environment);
         var failures = broadcast == null
                 ? new RetryingSink(counting(sinkOf(subscription, returns), counts), gates.stopping(), parts.listeners())
                 : new RetryingSink(broadcast, gates.stopping(), Listeners.NONE); // there is no dead letter to report

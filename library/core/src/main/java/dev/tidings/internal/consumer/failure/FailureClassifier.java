@@ -52,21 +52,28 @@ public final class FailureClassifier {
     private final NewCauses causes = new NewCauses();
     private final RetryPolicy policy;
     private final boolean comesBack;
+    private final boolean logsFrames;
     private final RepeatedFailures repeated;
     private final Stopping stopping;
     private final Environment environment;
 
-    /**
-     * @param comesBack whether a store keeps failed messages for a later attempt; if not, all attempts follow at once
-     */
+    /** The place of a failed message. Without the store, all attempts follow at once. */
+    public enum Destination {
+        STORE,
+        DEAD_LETTER_QUEUE,
+        /** For a broadcast, which logs the stack of each failure itself. */
+        LOG
+    }
+
     public FailureClassifier(
             RetryPolicy policy,
-            boolean comesBack,
+            Destination destination,
             RepeatedFailures repeated,
             Stopping stopping,
             Environment environment) {
         this.policy = policy;
-        this.comesBack = comesBack;
+        this.comesBack = destination == Destination.STORE;
+        this.logsFrames = destination != Destination.LOG;
         this.repeated = repeated;
         this.stopping = stopping;
         this.environment = environment;
@@ -156,7 +163,7 @@ public final class FailureClassifier {
     }
 
     private void logIfNew(Attempt attempt, Throwable failure) {
-        var frames = failure instanceof RetryAfter ? null : causes.framesOf(failure);
+        var frames = !logsFrames || failure instanceof RetryAfter ? null : causes.framesOf(failure);
         if (frames != null)
             log.warn(
                     "new cause of failure, queue={}: {}",
