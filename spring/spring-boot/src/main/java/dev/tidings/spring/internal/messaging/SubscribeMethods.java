@@ -57,7 +57,7 @@ public record SubscribeMethods(ConfigurableListableBeanFactory beans, List<Subsc
         MethodIntrospector.MetadataLookup<Boolean> listens = method -> {
             var listener = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
             boolean isAfterCommit = listener != null && listener.phase() == TransactionPhase.AFTER_COMMIT;
-            return isAfterCommit && !AnnotatedElementUtils.hasAnnotation(method, Subscribe.class) ? true : null;
+            return (isAfterCommit && !AnnotatedElementUtils.hasAnnotation(method, Subscribe.class)) ? true : null;
         };
         return candidates(beans).values().stream()
                 .flatMap(type -> MethodIntrospector.selectMethods(type, listens).keySet().stream()
