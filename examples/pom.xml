@@ -32,6 +32,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.tidings</groupId>
+      <artifactId>tidings-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tidings</groupId>
       <artifactId>tidings-spring-boot-test</artifactId>
     </dependency>
     <dependency>
