@@ -502,9 +502,9 @@ end $$;
 -- Returns whether a new row may be sent from memory: all waiting rows of its subject must be earlier ones of the same
 -- sender. A row without a subject leads the followers that name its id.
 --
--- It reads the lane from its floor, and says no if that is too far, or if its snapshot or its role could hide a row. A
--- floor counts only on the server and with the sequence for which it was stored. As in outbox_floors, a row just
--- below it shows that the sequence was set back.
+-- It says no if the lane is too far above its floor, or if its snapshot or its role could hide a row. A floor counts
+-- only on the server and with the sequence for which it was stored. A row below it shows that the sequence was set back.
+-- As in outbox_floors, the search skips the start of the lane only while deleted rows are many.
 create function outbox_is_next(server bigint, of_lane smallint, counter regclass, of_subject text, first_ticket bigint,
         own_ticket bigint)
     returns boolean
@@ -514,6 +514,7 @@ create function outbox_is_next(server bigint, of_lane smallint, counter regclass
 as $$
 declare
     floor_id bigint;
+    from_id bigint;
 begin
     if of_subject is null then
         return true;
@@ -529,8 +530,9 @@ begin
     if coalesce(pg_sequence_last_value(counter), 0) - floor_id not between 0 and 1000 then
         return false;
     end if;
+    from_id := case when pg_stat_get_dead_tuples('outbox'::regclass) < 10000 then 0 else floor_id - 8 end;
     perform from outbox o
-      where o.lane = of_lane and o.id > floor_id - 8
+      where o.lane = of_lane and o.id > from_id
         and (o.id <= floor_id or (coalesce(o.subject, 'tidings:after:' || o.message_id) = of_subject
                                   and (o.reserved_until is null or o.ticket not between first_ticket and own_ticket)))
       order by o.id desc limit 1;

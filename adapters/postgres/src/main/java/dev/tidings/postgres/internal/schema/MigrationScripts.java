@@ -43,7 +43,8 @@ public final class MigrationScripts {
             "V24__active_relay.sql",
             "V25__changes.sql",
             "V26__broker_notes.sql",
-            "V27__reservations.sql");
+            "V27__reservations.sql",
+            "V28__rows_below_floors.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema
