@@ -152,6 +152,17 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- Tests follow the manual's commands. -->
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-cli</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-simple</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- Starts processes that tests can kill, and the short torture run. -->
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-torture</artifactId>

@@ -242,6 +242,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} gets no answer from its database"
           action: "Is the database down, or the pool empty? Until it answers, the alerts about stored work are blind."
+      - alert: TidingsMessagesMissing
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="messages-missing"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: the audit has found that {{ $labels.messaging_destination_name }} has lost messages"
+          action: "Open the page Audit of the console, and repair the queue."
       - alert: TidingsJobStalled
         expr: max by (job) (tidings_trouble{code="job-stalled"})
         for: 1m

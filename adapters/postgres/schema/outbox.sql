@@ -58,6 +58,8 @@ CREATE INDEX outbox_held ON outbox ((lane + 0), subject, id) WHERE held_until IS
 CREATE INDEX outbox_tried ON outbox (outbox_obstacle(lane, exchange, routing_key, reason), held_until)
         WHERE held_until < 'infinity'::timestamptz;
 
+CREATE TRIGGER archive_copy AFTER DELETE ON outbox REFERENCING OLD TABLE AS deleted_rows FOR EACH STATEMENT EXECUTE FUNCTION archive_copy();
+
 -- The floor of each lane: it has no row up to this id, and none can appear there. The next owner of the lane starts
 -- above it, and so skips the deleted rows that an old snapshot keeps. Anybody may empty this table.
 create table outbox_floor (
@@ -100,6 +102,8 @@ create table outbox_relay (
     autovacuum_vacuum_scale_factor = 0,
     autovacuum_vacuum_threshold = 500
 );
+
+CREATE TRIGGER archive_check_instance AFTER INSERT ON outbox_relay FOR EACH ROW EXECUTE FUNCTION archive_check_instance();
 
 create sequence outbox_id_0 increment 1 cache 1; -- and 63 more with other numbers
 

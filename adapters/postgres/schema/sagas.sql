@@ -191,7 +191,7 @@ begin
 end $$;
 
 -- Stores a new saga, with a first line in its log if there is a cause. Returns false if this name and key exist
--- already.
+-- already. Two copies of a start event may also conflict on a stable id.
 create function saga_begin(new_id uuid, new_name text, new_version integer, new_key text, new_status text,
         new_reason text, new_state jsonb, new_progress jsonb, new_due timestamptz, new_correlation text, cause text,
         cause_id text, steps text)
@@ -202,7 +202,7 @@ as $$
 begin
     insert into saga (id, name, version, key, status, reason, state, progress, due_at, correlation_id)
     values (new_id, new_name, new_version, new_key, new_status, new_reason, new_state, new_progress, new_due, new_correlation)
-        on conflict (name, key) do nothing;
+        on conflict do nothing;
     if not found then
         return false;
     end if;
@@ -404,7 +404,8 @@ begin
     return exists (select from outbox o where o.must_route and o.source = of_source and o.message_id = of_id);
 end $$;
 
--- Returns the sagas of these definitions that are due first. from_due skips earlier ones, as in scheduled_move.
+-- Returns the sagas of these versions that are due first, unless a repair holds their timers. Rows that are due before
+-- from_due are skipped, as in scheduled_move.
 create function saga_next(names text[], versions integer[], from_due timestamptz, row_limit integer)
     returns TABLE(id uuid, due_at timestamptz)
     language plpgsql stable
@@ -412,6 +413,8 @@ create function saga_next(names text[], versions integer[], from_due timestamptz
         set enable_hashjoin = off set jit = off set plan_cache_mode = force_generic_plan set enable_sort = off
 as $$
 #variable_conflict use_column
+declare
+    held constant text[] := array(select holds_saga from archive_queue where holds_saga_until > now());
 begin
     return query
     select first.id, first.due_at
@@ -419,6 +422,7 @@ begin
      cross join lateral (select each.id, each.due_at from saga each
                           where each.name = d.name and each.version = d.version and each.due_at >= from_due
                           order by each.due_at limit row_limit) first
+     where d.name <> all(held)
      order by first.due_at limit row_limit;
 end $$;
 

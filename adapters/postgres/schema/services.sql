@@ -23,6 +23,8 @@ create table service_binding (
     renamed_from text,
     is_leaving   boolean not null default false,
     is_copied    boolean not null default false,
+    recorded_at  timestamptz not null default clock_timestamp(),
+    expected     tstzmultirange not null default '{}'::tstzmultirange,
     PRIMARY KEY (source, queue, type, exchange, routing_key)
 );
 

@@ -24,6 +24,7 @@
     @template.ui.navLink(view = view, section = "sagas", text = "Sagas")
     @template.ui.navLink(view = view, section = "events", text = "Events")
     @template.ui.navLink(view = view, section = "contracts", text = "Contracts")
+    @template.ui.navLink(view = view, section = "audit", text = "Audit")
     @template.ui.navLink(view = view, section = "activity", text = "Activity")
   </nav>
   <div class="account">

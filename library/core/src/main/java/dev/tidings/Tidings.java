@@ -7,6 +7,7 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.archive.ArchiveSettings;
 import dev.tidings.internal.assembly.Assembly;
 import dev.tidings.internal.assembly.Blueprint;
 import dev.tidings.internal.assembly.Lifecycle;
@@ -291,6 +292,7 @@ public final class Tidings implements AutoCloseable {
         private RelaySettings relay = RelaySettings.DEFAULT;
         private Duration inboxRetention = Duration.ofDays(7);
         private @Nullable Duration retention;
+        private @Nullable ArchiveSettings archive;
         private Limits limits = Limits.DEFAULT;
         private Environment environment = Environment.system();
         private Duration startTimeout = Duration.ofSeconds(5);
@@ -518,6 +520,30 @@ public final class Tidings implements AutoCloseable {
         }
 
         /**
+         * Keeps each sent message for this time, and turns stable ids on. {@code ./tidings audit} and
+         * {@code ./tidings repair} need it in publishers and subscribers, from before a loss. Default: off. Needs a store.
+         *
+         * <p>With stable ids, work that runs again after a lost commit publishes, schedules and appends the same ids, and
+         * starts the same saga. An id follows from the cause, the type, the subject and the number of earlier such
+         * messages. This covers handlers, participants, local steps and projections. Ids stay random in broadcasts, in
+         * lists, with {@link Subscription#atLeastOnce()}, and in a transaction that the handler begins or joins itself.
+         *
+         * <p>The stable id of a scheduled message, of a message from a saga's step, and of all that they cause is no
+         * UUIDv7. The {@linkplain #retention retention} keeps the key and the answers of a saga that begins with such an
+         * id. Lists sort a saga by the time in its start event's id, and as the oldest if there is none.
+         *
+         * <p>{@link Tidings#publisher()} archives a moment after the confirm, so a crash can leave its last messages out.
+         * The archive turns off when all instances have run without this setting for ten minutes.
+         *
+         * @param retention 1 to 365 days
+         * @param withoutBodies names of types of which only the attributes are kept. They are audited, but not repaired
+         */
+        public Builder archive(Duration retention, String... withoutBodies) {
+            this.archive = new ArchiveSettings(retention, List.of(withoutBodies));
+            return this;
+        }
+
+        /**
          * Sets the largest size of received messages. Default: {@link Limits#DEFAULT}. Give the format the same limits.
          */
         public Builder limits(Limits limits) {
@@ -582,7 +608,15 @@ public final class Tidings implements AutoCloseable {
                     required("source", source), declared, types, subscriptions.values(), sagas, projections, recurring);
             var observers = new Blueprint.Observers(listeners, tracing, interception, recordHistory, contracts);
             var settings = new Blueprint.Settings(
-                    relay, inboxRetention, retention, limits, masterKeys, startTimeout, drainTimeout, failFast);
+                    relay,
+                    inboxRetention,
+                    retention,
+                    archive,
+                    limits,
+                    masterKeys,
+                    startTimeout,
+                    drainTimeout,
+                    failFast);
             return new Tidings(new Blueprint(ports, application, observers, settings));
         }
 

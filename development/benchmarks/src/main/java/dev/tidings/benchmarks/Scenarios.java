@@ -1,5 +1,7 @@
 package dev.tidings.benchmarks;
 
+import dev.tidings.benchmarks.scenario.ArchiveCost;
+import dev.tidings.benchmarks.scenario.AuditTime;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
@@ -60,6 +62,8 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new OutboxRate(),
             new Once(),
             new MonitoringCost(),
+            new ArchiveCost(),
+            new AuditTime(),
             new EventAppends(),
             new SagaTime(),
             new Drain(),

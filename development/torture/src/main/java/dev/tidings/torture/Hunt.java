@@ -41,9 +41,11 @@ final class Hunt {
 
     private final World world;
     private final long seed;
+    private final boolean hasArchive;
     private final Progress progress;
 
-    Hunt(World world, long seed, Progress progress) {
+    Hunt(World world, long seed, boolean hasArchive, Progress progress) {
+        this.hasArchive = hasArchive;
         this.world = world;
         this.seed = seed;
         this.progress = progress;
@@ -124,7 +126,7 @@ final class Hunt {
     /** Keeps the violations that waiting cannot repair, because the run did not wait for the others. */
     private static List<Violation> beyondDoubt(List<Violation> violations) {
         return violations.stream()
-                .filter(violation -> violation.check().isFinal())
+                .filter(violation -> violation.check().isFinal() || violation.check() == Violation.Check.AUDIT)
                 .toList();
     }
 
@@ -137,14 +139,15 @@ final class Hunt {
 
     private Findings run(String bug, List<String> faults, boolean deadly, Round round, Duration patience)
             throws Exception {
-        world.begin(new Bank(bug));
+        var bank = new Bank(bug, "", hasArchive);
+        world.begin(bank);
         var troubles = new TorturePlan.Troubles(TROUBLES, deadly ? DEADLY_OF : 0);
         boolean isKafka = world.uses(Transport.KAFKA);
         int divisor = isKafka ? KAFKA_LOAD_DIVISOR : 1;
         var load = new TorturePlan.Load(
                 round.messages() / divisor, RATE / divisor, Duration.ofMinutes(5), seed + round.number(), troubles);
         var plan = new TorturePlan(load, Faults.named(faults), FAULT_EVERY, patience, bug, isKafka ? 1 : 0);
-        return new Run(world, plan, progress).run();
+        return new Run(world, bank, plan, progress).run();
     }
 
     private static int after(List<Violation> violations, int all) {

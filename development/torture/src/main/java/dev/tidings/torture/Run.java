@@ -1,6 +1,8 @@
 package dev.tidings.torture;
 
 import dev.tidings.torture.bank.Accounts;
+import dev.tidings.torture.bank.Auditing;
+import dev.tidings.torture.bank.Bank;
 import dev.tidings.torture.bank.Person;
 import dev.tidings.torture.bank.Queues;
 import dev.tidings.torture.bug.SeededBug;
@@ -53,8 +55,10 @@ public final class Run {
     private final TorturePlan plan;
     private final Progress progress;
     private final Instant began = Instant.now();
+    private final Bank bank;
 
-    public Run(World world, TorturePlan plan, Progress progress) {
+    public Run(World world, Bank bank, TorturePlan plan, Progress progress) {
+        this.bank = bank;
         this.world = world;
         this.accounts = new Accounts(world.databases());
         this.plan = plan;
@@ -76,13 +80,14 @@ public final class Run {
     private Findings run(Ledger ledger) throws IOException, InterruptedException, SQLException {
         var striker = new FaultInjector(
                 world, plan.faults(), plan.faultEvery(), plan.load().seed(), progress::say);
-        try (var witness = plan.faults().isEmpty() ? world.queues().witness(Queues.BOOKING) : null) {
-            return run(ledger, striker, witness);
+        try (var witness = plan.faults().isEmpty() ? world.queues().witness(Queues.BOOKING) : null;
+                var auditing = bank.hasArchive() ? new Auditing(world.databases()) : null) {
+            return run(ledger, striker, witness, auditing);
         }
     }
 
     /** @param witness null in a run with faults, because faults explain repeated messages */
-    private Findings run(Ledger ledger, FaultInjector striker, @Nullable Witness witness)
+    private Findings run(Ledger ledger, FaultInjector striker, @Nullable Witness witness, @Nullable Auditing auditing)
             throws InterruptedException, SQLException {
         try {
             // Kafka's producer connects only at its first record, so an earlier fault would miss it.
@@ -94,6 +99,9 @@ public final class Run {
         var evidence = settle(ledger, striker);
         progress.end();
         var violations = new ArrayList<>(judge(ledger, evidence));
+        if (auditing != null)
+            violations.addAll(auditing.end(
+                    evidence, violations.isEmpty(), !bank.previous().isEmpty(), progress));
         if (witness != null && witness.repeated() > ledger.entries().size() * MOST_REPEATED)
             violations.add(new Violation(
                     Violation.Check.WASTE,
@@ -157,7 +165,7 @@ public final class Run {
                 var evidence = accounts.evidence(world.queues().depths());
                 if (judge(ledger, evidence).isEmpty()) return evidence;
             }
-            if (!plan.bug().isEmpty() && isProven(ledger)) return accounts.evidence(Map.of());
+            if (!plan.bug().isEmpty() && !bank.hasArchive() && isProven(ledger)) return accounts.evidence(Map.of());
             // Some planted defects cause endless activity.
             long longest = plan.bug().isEmpty()
                     ? Long.MAX_VALUE

@@ -121,6 +121,11 @@ public final class TortureCommand implements Callable<Integer> {
     private Duration longestPause = Duration.ofSeconds(35);
 
     @Option(
+            names = "--archive",
+            description = "With transfers: turns the archive on, and compares the audit with the ledger.")
+    private boolean hasArchive;
+
+    @Option(
             names = "--previous",
             paramLabel = "DIR",
             description = "A built checkout of an earlier release, for the fault rolling-upgrade.")
@@ -275,7 +280,7 @@ public final class TortureCommand implements Callable<Integer> {
                         .filter(bug -> bug.transport() == transport)
                         .toList()
                 : bugs.stream().map(SeededBugs::named).toList();
-        var hunt = new Hunt(world, chosen, progress);
+        var hunt = new Hunt(world, chosen, hasArchive, progress);
         var found = new HuntReport(hunt.control(chosenBugs), hunt.each(chosenBugs));
         found.print(System.out);
         if (json != null) found.writeJson(json);
@@ -287,9 +292,10 @@ public final class TortureCommand implements Callable<Integer> {
                 messages, rate, Duration.ofMinutes(minutes), chosen, new TorturePlan.Troubles(1, deadly));
         var plan = new TorturePlan(load, kinds(), faultEvery, Duration.ofSeconds(75), "", rounds);
         boolean upgrades = kinds().stream().anyMatch(fault -> fault.kind().equals("rolling-upgrade"));
-        world.begin(new Bank("", upgrades ? world.settings().previous() : ""));
+        var bank = new Bank("", upgrades ? world.settings().previous() : "", hasArchive);
+        world.begin(bank);
         progress.say("broker, databases and processes are running");
-        var findings = new Run(world, plan, progress).run();
+        var findings = new Run(world, bank, plan, progress).run();
         var report = Report.of(findings);
         var place = world.settings().directory();
         report.writeJson(json == null ? place.resolve("report.json") : json);

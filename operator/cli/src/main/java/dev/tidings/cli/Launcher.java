@@ -2,6 +2,9 @@ package dev.tidings.cli;
 
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.RunningDemo;
+import dev.tidings.cli.archive.ArchiveCommand;
+import dev.tidings.cli.archive.AuditCommand;
+import dev.tidings.cli.archive.RepairCommand;
 import dev.tidings.cli.console.ConsoleCommand;
 import dev.tidings.cli.contract.ContractsCommand;
 import dev.tidings.cli.doctor.DoctorCommand;
@@ -89,6 +92,9 @@ public final class Launcher {
                 .addSubcommand(new FindCommand(environment))
                 .addSubcommand(new TrendsCommand(environment))
                 .addSubcommand(new ExplainCommand(environment, InstantSource.system()))
+                .addSubcommand(new AuditCommand(environment))
+                .addSubcommand(new RepairCommand(environment))
+                .addSubcommand(ArchiveCommand.commandLine(environment))
                 .addSubcommand(DeadLetterCommand.commandLine(environment))
                 .addSubcommand(RetriesCommand.commandLine(environment))
                 .addSubcommand(SagaCommand.commandLine(environment))

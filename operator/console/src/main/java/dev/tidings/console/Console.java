@@ -1,6 +1,7 @@
 package dev.tidings.console;
 
 import dev.tidings.console.activity.ActivityRoutes;
+import dev.tidings.console.audit.AuditRoutes;
 import dev.tidings.console.contracts.ContractRoutes;
 import dev.tidings.console.events.EventRoutes;
 import dev.tidings.console.failed.FailedRoutes;
@@ -51,6 +52,7 @@ public final class Console implements AutoCloseable {
             SagaRoutes.addTo(routes, context);
             EventRoutes.addTo(routes, context);
             ContractRoutes.addTo(routes, context);
+            AuditRoutes.addTo(routes, context);
             ActivityRoutes.addTo(routes, context);
             MenuCounts.addTo(routes, context);
             return new Console(context, new Site(context, routes, STYLESHEETS));

@@ -49,6 +49,9 @@ final class MarkedRows {
                             "status='STUCK'; request=null; request_reason=null",
                             "status='RUNNING'; request='CANCEL'; key=$M || 2; " + OWN_ID)),
             Map.entry("saga_transition", List.of("from_status='RUNNING'; to_status='STUCK'")),
+            Map.entry("archive", List.of("is_promised=true; message_id=$M || 'lost'")),
+            Map.entry("archive_queue", List.of("evidence='INBOX'; passed=now(); missing=jsonb_build_object($M, 1)")),
+            Map.entry("archive_state", List.of("singleton=true")),
             Map.entry("saga_wait", List.of("is_open=true")),
             Map.entry("message_history", List.of("event='PUBLISHED'", "event='HANDLED'")),
             Map.entry("event_projection", List.of("shard=0; is_live=true; position=0")),
@@ -110,6 +113,8 @@ final class MarkedRows {
             case "bytea" -> "convert_to(" + literal(json(column, text)) + ", 'UTF8')";
             case "int2", "int4", "int8", "float8" -> "1";
             case "_int8" -> "array[1]";
+            case "interval" -> "'7 days'";
+            case "tstzmultirange" -> "multirange(tstzrange(now() - interval '1 day', null))";
             case "bool" -> "false";
             case "uuid" -> literal(UUID);
             case "timestamptz" -> column.equals("expires_at") ? LATER : "now() - interval '1 hour'";

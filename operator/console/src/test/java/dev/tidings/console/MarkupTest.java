@@ -3,6 +3,7 @@ package dev.tidings.console;
 import static dev.tidings.console.MarkedRows.MARKUP;
 import static dev.tidings.console.MarkedRows.PRIVATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.tidings.console.sample.MenuCounts;
 import dev.tidings.console.web.Links;
@@ -34,6 +35,10 @@ class MarkupTest {
         console.database().execute("""
             insert into orders.service_queue
             select source, queue || '.left', null, true, seen_at - interval '1 day' from orders.service_queue""");
+        console.operator()
+                .post("audit/repair/plan", "service", TestConsole.ORDERS, "queue", MARKUP)
+                .ok();
+        await().until(() -> console.viewer().page("audit").text().contains("Missing in"));
     }
 
     @Test

@@ -273,6 +273,9 @@ public final class TidingsAutoConfiguration {
             addTo(builder);
             builder.inboxRetention(properties.inboxRetention())
                     .relay(RelaySettings.DEFAULT.maxWaiting(properties.maxWaiting()));
+            var archive = properties.archive();
+            if (archive != null)
+                builder.archive(archive, properties.archiveWithoutBodies().toArray(String[]::new));
             if (store == null) return;
             builder.recordHistory(properties.history());
             var retention = properties.retention();

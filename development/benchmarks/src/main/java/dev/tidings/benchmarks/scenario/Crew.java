@@ -29,7 +29,7 @@ public final class Crew implements AutoCloseable {
 
         /** Returns the name that one of Tidings' schemas or tables has for this worker. */
         String own(String name) {
-            return isPrevious ? Schemas.PREVIOUS + name : name;
+            return isPrevious ? Schemas.PREVIOUS + name : library.schemaPrefix() + name;
         }
     }
 

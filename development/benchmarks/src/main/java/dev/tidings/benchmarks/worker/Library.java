@@ -38,6 +38,8 @@ public enum Library {
     RABBIT_LISTENER("Spring stack"),
     STARTER_PUBLISHER("Tidings"),
     STARTER_SUBSCRIBER("Tidings"),
+    ARCHIVING_PUBLISHER("with the archive"),
+    ARCHIVING_SUBSCRIBER("with the archive"),
     MODULITH_ALONE("Spring Modulith"),
     DB_SCHEDULER("db-scheduler"),
     STARTER_ALONE("Tidings"),
@@ -79,6 +81,15 @@ public enum Library {
         return this == TIDINGS || this == MONITORED;
     }
 
+    boolean hasArchive() {
+        return this == ARCHIVING_PUBLISHER || this == ARCHIVING_SUBSCRIBER;
+    }
+
+    /** Returns the start of its schemas' names. The archive's switch applies to a whole schema. */
+    public String schemaPrefix() {
+        return hasArchive() ? "archiving_" : "";
+    }
+
     /** Returns the name for reports. */
     public String label() {
         return label;
@@ -110,8 +121,8 @@ public enum Library {
             case MODULITH -> new ServiceContender(Service.MODULITH, place);
             case NAMASTACK -> new ServiceContender(Service.NAMASTACK, place);
             case RABBIT_LISTENER -> new ServiceContender(Service.LISTENER, place);
-            case STARTER_PUBLISHER -> new ServiceContender(Service.PUBLISHER, place);
-            case STARTER_SUBSCRIBER -> new ServiceContender(Service.SUBSCRIBER, place);
+            case STARTER_PUBLISHER, ARCHIVING_PUBLISHER -> new ServiceContender(Service.PUBLISHER, place);
+            case STARTER_SUBSCRIBER, ARCHIVING_SUBSCRIBER -> new ServiceContender(Service.SUBSCRIBER, place);
             case MODULITH_ALONE -> new ServiceContender(Service.REGISTRY, place);
             case DB_SCHEDULER -> new ServiceContender(Service.SCHEDULER, place);
             case STARTER_ALONE -> new ServiceContender(Service.QUEUES, place);

@@ -34,7 +34,7 @@ public final class WorkerProcess implements AutoCloseable {
     }
 
     public static WorkerProcess start(Library library, Place place) {
-        return start(library, place, System.getProperty("java.class.path"), "");
+        return start(library, place, System.getProperty("java.class.path"), library.schemaPrefix());
     }
 
     /** Starts a worker with the library of an earlier release, on that release's own tables. */
@@ -54,6 +54,7 @@ public final class WorkerProcess implements AutoCloseable {
         command.addAll(library.heap());
         command.addAll(List.of("-cp", classPath, "-D" + Schemas.PREFIX_PROPERTY + "=" + prefix));
         command.addAll(COMPILER);
+        if (library.hasArchive()) command.add("-Dtidings.store.archive=7d");
         for (var name : System.getProperties().stringPropertyNames())
             if (name.startsWith("bench.")) command.add("-D" + name + "=" + System.getProperty(name));
         for (var option : System.getProperty("bench.options", "").split(";", -1))

@@ -70,9 +70,10 @@ class TortureTest {
         var load = new TorturePlan.Load(200, 10, Duration.ofHours(1), SEED, new TorturePlan.Troubles(1, 0));
         var plan = new TorturePlan(load, faults, Duration.ofSeconds(1), Duration.ofMinutes(3), "", 1);
         try (var world = World.start(settings)) {
-            world.begin(new Bank(""));
+            var bank = new Bank("", "", transport == Transport.RABBITMQ); // the others have the default settings
+            world.begin(bank);
 
-            var findings = new Run(world, plan, Progress.plain(System.out)).run();
+            var findings = new Run(world, bank, plan, Progress.plain(System.out)).run();
 
             Report.of(findings).print(System.out);
             assertThat(findings.violations()).as("seed %d", SEED).isEmpty();

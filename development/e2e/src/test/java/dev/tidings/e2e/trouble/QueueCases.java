@@ -20,10 +20,13 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.archive.Audit;
+import dev.tidings.operations.archive.Repair;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.JobRunner;
 import dev.tidings.operations.job.Jobs;
 import dev.tidings.operations.job.Verb;
+import dev.tidings.operations.services.Answers;
 import dev.tidings.resilience4j.Resilience4jBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
@@ -47,6 +50,7 @@ final class QueueCases {
                 entry(DEAD_LETTERS, QueueCases::firstMalformedMessage),
                 entry(BROKER_DEAD_LETTERS, QueueCases::malformedWithoutStore),
                 entry(JOB_STALLED, QueueCases::replayFailsAgain),
+                entry(TroubleKind.MESSAGES_MISSING, QueueCases::lostCommit),
                 entry(RETRIES_STUCK, QueueCases::retryOfPausedQueue),
                 entry(SUBJECTS_BLOCKED, QueueCases::behindDeadLetter),
                 entry(SUBJECTS_LATE, QueueCases::behindRetry),
@@ -56,6 +60,19 @@ final class QueueCases {
                 entry(OVER_AGE_BUDGET, QueueCases::retryBeyondBudget),
                 entry(HANDLERS_STUCK, QueueCases::handlerIgnoresTimeout),
                 entry(CIRCUIT_BREAKER_OPEN, QueueCases::breakerWithSlowProbes));
+    }
+
+    private static Remedy lostCommit(Ward ward) throws Exception {
+        ward.start(builder -> builder.archive(Duration.ofDays(7)).subscribe(ward.mail.subscription()));
+        ward.publish(new UserCreated("ada"));
+        ward.change("delete from {schema}.inbox where exists (select from {schema}.archive)");
+        ward.change("update {schema}.archive_queue set passed = now() + interval '1 minute'");
+        var services = new Answers<>(List.of(new Answers.Answer<>(ward.service(), ward.service())), List.of());
+        Audit.of(services, List.of(), null);
+        return () -> {
+            Repair.of(services, null, Mail.QUEUE, null).run("ada", "", count -> {});
+            Audit.of(services, List.of(), null);
+        };
     }
 
     private static Remedy firstMalformedMessage(Ward ward) throws Exception {

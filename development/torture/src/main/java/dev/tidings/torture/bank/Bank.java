@@ -25,11 +25,12 @@ import java.util.stream.IntStream;
  *
  * @param bug planted defect; empty for none
  * @param previous class path of the release whose tables and code the run begins with; empty for the current ones
+ * @param hasArchive whether the processes of this release keep an archive
  */
-public record Bank(String bug, String previous) implements Population {
+public record Bank(String bug, String previous, boolean hasArchive) implements Population {
 
     public Bank(String bug) {
-        this(bug, "");
+        this(bug, "", false);
     }
 
     @Override
@@ -104,6 +105,7 @@ public record Bank(String bug, String previous) implements Population {
     private Launch launch(Class<?> main, String role, Surroundings surroundings, Door door) {
         var words = new ArrayList<String>();
         if (!bug.isEmpty()) words.add("-D" + WorkerSettings.BUG + "=" + bug);
+        if (hasArchive) words.add("-D" + WorkerSettings.ARCHIVE + "=true");
         words.add(main.getName());
         URI broker = surroundings.broker();
         var database = surroundings.database();

@@ -12,9 +12,11 @@ import dev.tidings.spi.Broker;
 import dev.tidings.torture.bug.SeededBug;
 import dev.tidings.torture.world.BoundQueue;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Start arguments of a process.
@@ -27,6 +29,8 @@ public record WorkerSettings(String name, URI broker, String database, int port)
 
     /** System property that names the planted defect. */
     public static final String BUG = "tidings.torture.bug";
+
+    static final String ARCHIVE = "tidings.torture.archive";
 
     private static final String CONCURRENCY = "tidings.torture.concurrency";
     private static final String GROUP_PROTOCOL = "tidings.torture.group.protocol";
@@ -94,8 +98,11 @@ public record WorkerSettings(String name, URI broker, String database, int port)
         var bug = SeededBug.planted();
         var store = PostgresStore.of(pool, role);
         System.out.println(name + " runs on " + Tidings.class.getResource("Tidings.class"));
-        return Tidings.builder()
-                .source(SOURCE + role)
+        var builder = Tidings.builder();
+        boolean hasArchive = Stream.of(Tidings.Builder.class.getMethods())
+                .anyMatch(method -> method.getName().equals("archive"));
+        if (hasArchive && Boolean.getBoolean(ARCHIVE)) builder.archive(Duration.ofDays(7));
+        return builder.source(SOURCE + role)
                 .broker(bug.ofBroker().apply(client(role, WorkerSettings::pool)))
                 .format(CloudEventsJson.format())
                 .transactions(bug.ofTransactions().apply(store.transactions()))

@@ -20,6 +20,8 @@ public record Violation(Check check, String what) {
         DEAD_LETTER("dead letter"),
         /** A refusal or a trouble has no remedy that works. */
         REMEDY("remedy"),
+        /** The audit has raised an alarm, or disagrees with the ledger. */
+        AUDIT("audit"),
         /** The run itself had a problem, so it proves less. */
         HARNESS("harness"),
         /** A process wasted resources, for example in a loop. */

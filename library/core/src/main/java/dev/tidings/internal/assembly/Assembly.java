@@ -115,6 +115,7 @@ public final class Assembly {
                 ports.format(), store == null ? null : store.personalKeys(), settings.masterKeys(), types);
         var interception = blueprint.observers().interception().with(tracing, ports.chosenTransactions());
         this.messaging = Messaging.of(source, broker, format, types, tracing, interception, environment);
+        var archiving = new Archiving(blueprint, types, messaging);
         var name = store == null ? "" : newName();
         var relay = store == null ? null : newRelay(store, name);
         this.strategy = relay == null ? messaging.confirmed() : relay.publishStrategy();
@@ -153,11 +154,16 @@ public final class Assembly {
                         counts,
                         ageBudgets));
         this.lookout = housekeeping.lookout();
+        var archive = housekeeping.keep(archiving, name);
         var topology = consumers.topology().and(exchangesOf(types));
         var contact = new FirstContact(settings, environment);
 
         var parts = new ArrayList<Part>();
         if (store != null) parts.add(Part.startedBy(() -> contact.verify(store, format)));
+        var archiveReport = Part.startedBy(() -> {
+            if (archive != null && contact.isDatabaseUp()) archive.start();
+        });
+        parts.add(archiveReport);
         parts.add(Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes()))
                 .at(DISCONNECT, broker::close));
         parts.add(Part.startedBy(() -> housekeeping.startTrends(contact.isDatabaseUp())));
@@ -169,6 +175,7 @@ public final class Assembly {
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
         parts.add(Part.startedBy(() -> housekeeping.startRecorder(contact.isDatabaseUp())));
+        parts.add(archiveReport);
         if (store != null && relay != null) parts.add(dueWatch(store, relay, sagas));
         parts.add(Part.startedBy(consumers::start).at(AWAIT_HANDLERS, () -> consumers.close(settings.drainTimeout())));
         parts.add((application.hasWork() ? Part.startedBy(watch::start) : Part.withoutStart())

@@ -5,6 +5,7 @@ import dev.tidings.Limits;
 import dev.tidings.Recurring;
 import dev.tidings.RelaySettings;
 import dev.tidings.eventstore.Projection;
+import dev.tidings.internal.archive.ArchiveSettings;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.description.ServiceDescription;
@@ -129,6 +130,7 @@ public record Blueprint(Ports ports, Application application, Observers observer
             RelaySettings relay,
             Duration inboxRetention,
             @Nullable Duration retention,
+            @Nullable ArchiveSettings archive,
             Limits limits,
             List<String> masterKeys,
             Duration startTimeout,

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
+import dev.tidings.internal.archive.ArchiveKeeper;
+import dev.tidings.internal.archive.QueueProgress;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.change.ChangeRecords;
@@ -102,6 +104,18 @@ final class Housekeeping {
         addChores();
         if (recorder != null) parts.messaging().published().whenNew(housekeeper.add("description", recorder));
         if (trends != null) housekeeper.add("trends", trends);
+    }
+
+    /** Adds the jobs of the archive. Returns null if the store has none. */
+    @Nullable
+    ArchiveKeeper keep(Archiving archiving, String name) {
+        var queues = new QueueProgress(
+                subscriptions,
+                parts.broker(),
+                parts.consumers()::states,
+                queue -> changes != null && changes.isSettled(queue),
+                environment);
+        return archiving.addChoresTo(housekeeper, name, queues);
     }
 
     void startTrends(boolean isDatabaseUp) {

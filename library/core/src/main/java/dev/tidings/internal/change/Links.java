@@ -2,6 +2,7 @@ package dev.tidings.internal.change;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,7 +12,7 @@ public record Links(Set<Link> all) {
 
     public record Link(String queue, String former, String type) {}
 
-    /** Returns a route's queue, and each queue that has done its work before or after it. */
+    /** Returns a route's queue, and each queue that has done its work before or after it. The oldest comes first. */
     Set<String> familyOf(Route route) {
         var family = new TreeSet<>(Set.of(route.queue()));
         for (int known = 0; known < family.size(); ) {
@@ -21,7 +22,10 @@ public record Links(Set<Link> all) {
                         && (family.contains(link.queue()) || family.contains(link.former())))
                     family.addAll(List.of(link.queue(), link.former()));
         }
-        return family;
+        var oldestFirst = new LinkedHashSet<>(family);
+        for (var link : all) if (link.type().equals(route.type())) oldestFirst.remove(link.queue());
+        oldestFirst.addAll(family);
+        return oldestFirst;
     }
 
     /** Returns whether two routes do the same work for some message. */

@@ -74,6 +74,10 @@ final class ConsumerFactory {
         if (returns != null) returnReaders.add(returns);
         var once = subscription.isOnce() ? memory : null;
         var receiver = new IdempotentReceiver(queue, subscription.ordering(), parts.unitOfWork(), once, unhandled);
+        if (memory != null
+                && once == null
+                && subscription.isOfSaga()
+                && parts.unitOfWork().hasStableIds()) receiver.keepReceipts(memory);
         var postponement = unhandled == null || (subscription.isOrdered() && !subscription.isBlocking())
                 ? null
                 : new Postponement(subscription.isBlocking(), once, unhandled.messages());

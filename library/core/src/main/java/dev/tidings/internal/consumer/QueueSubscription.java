@@ -320,6 +320,14 @@ public final class QueueSubscription implements Subscription {
         return reach;
     }
 
+    public boolean isOfSaga() {
+        return queue().startsWith("saga.");
+    }
+
+    public boolean takesLists() {
+        return handlers().takesLists();
+    }
+
     public boolean isBroadcast() {
         return reach.isBroadcast();
     }

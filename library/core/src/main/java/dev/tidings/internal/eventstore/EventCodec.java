@@ -9,8 +9,10 @@ import dev.tidings.eventstore.StoredEvent;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.publish.StableIds;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.text.Advice;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
@@ -66,15 +68,19 @@ final class EventCodec {
     List<EventContent> write(List<? extends Record> events, Transaction tx) {
         var correlation = tx.correlation();
         var writing = format.in(tx::connection);
-        return events.stream().map(event -> write(event, correlation, writing)).toList();
+        var stable = OwnedTransaction.idsOf(tx);
+        return events.stream()
+                .map(event -> write(event, correlation, writing, stable))
+                .toList();
     }
 
     /** Returns the contents of events that begin a new chain, and have no personal data. */
     List<EventContent> write(List<? extends Record> events) {
-        return events.stream().map(event -> write(event, null, format)).toList();
+        return events.stream().map(event -> write(event, null, format, null)).toList();
     }
 
-    private EventContent write(Record event, @Nullable Correlation correlation, MessageFormat writing) {
+    private EventContent write(
+            Record event, @Nullable Correlation correlation, MessageFormat writing, @Nullable StableIds stable) {
         var type = types.typeOf(event.getClass());
         EventEngine.requireRecord(type);
         var data = writing.encodeData(event);
@@ -83,7 +89,8 @@ final class EventCodec {
                     + " characters; an event has at most " + LONGEST_DATA);
         var options = interception.publishing(event, PublishOptions.none());
         var context = interception.propagation().contextOf(options.extensions());
-        var id = ids.next().toString();
+        var derived = stable == null ? null : stable.next(StableIds.Use.APPEND, type.name(), type.subjectOf(event));
+        var id = derived != null ? derived : ids.next().toString();
         var message = Message.builder(id, source, type.name(), event) // refuses attributes that nobody could read
                 .time(environment.now().truncatedTo(ChronoUnit.MICROS))
                 .subject(type.subjectOf(event))

@@ -147,7 +147,10 @@ final class EventJournal implements EventStore {
             StreamId stream,
             ExpectedVersion expected,
             List<? extends Record> events) {
+        var ids = OwnedTransaction.idsOf(tx);
+        int drawn = ids.size();
         var result = store(tx, new Append(id, stream, expected, contents(tx, events)));
+        if (result instanceof Appended.Conflict) ids.keepFirst(drawn);
         OwnedTransaction.appendedIn(tx);
         return result;
     }

@@ -11,6 +11,8 @@ import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StoredEvent;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.StableIds;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.EventLog.EventRecord;
@@ -24,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class ProjectionHandlers {
 
     private final Map<String, EventHandler<?>> handlers = new HashMap<>();
+    private final String reader;
     private final EventCodec codec;
     private final Interception interception;
 
     ProjectionHandlers(Projection projection, EventCodec codec) {
+        this.reader = "projection " + projection.name();
         this.codec = codec;
         this.interception = codec.interception();
         projection.handlers().forEach((type, handler) -> {
@@ -74,6 +78,7 @@ final class ProjectionHandlers {
             UnitOfWork.Batch batch, EventRecord stored, StoredEvent<?> event, Preparation preparation)
             throws Exception {
         return batch.part(correlationOf(event.message()), tx -> {
+            OwnedTransaction.deriveIds(tx, StableIds.Origin.ofMessage(reader, event.message()));
             preparation.in(tx);
             handlerOf(stored).on(event(event), tx);
             return event;

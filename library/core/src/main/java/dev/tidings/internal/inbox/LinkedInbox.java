@@ -27,6 +27,8 @@ public final class LinkedInbox implements Inbox {
     /** By queue and type; only for queues with a link. */
     private volatile Map<String, Map<String, String>> consumers = Map.of();
 
+    private volatile Map<String, Map<String, Set<String>>> families = Map.of();
+
     public LinkedInbox(Inbox inbox) {
         this.inbox = inbox;
     }
@@ -43,6 +45,15 @@ public final class LinkedInbox implements Inbox {
             linked.put(queue, lists);
         });
         consumers = linked;
+        this.families = families;
+    }
+
+    /** Returns the name of the queue that first handled a type. */
+    public String firstNameOf(String queue, String type) {
+        var byType = families.getOrDefault(queue, Map.of());
+        return byType.getOrDefault(type, byType.getOrDefault("", Set.of(queue)))
+                .iterator()
+                .next();
     }
 
     /** Returns the consumer for the key of a message. */

@@ -23,8 +23,7 @@ public record HeldMessage(
     private static final Duration MOST_AHEAD = Duration.ofSeconds(2);
 
     /** Returns the publisher's time, or null if it has given none that can be true. */
-    @Nullable
-    Instant published(Instant now) {
+    public @Nullable Instant published(Instant now) {
         var stamped = plausible(timestamp, now);
         var own = plausible(eventTime, now);
         if (stamped == null) return own;

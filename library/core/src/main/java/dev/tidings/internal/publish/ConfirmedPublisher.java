@@ -107,14 +107,20 @@ public final class ConfirmedPublisher implements Publisher, PublishStrategy {
                 first);
     }
 
-    private static PublishOutcome await(PendingMessage message, CompletionStage<PublishOutcome> answer) {
+    private PublishOutcome await(PendingMessage message, CompletionStage<PublishOutcome> answer) {
+        boolean isPromised = false;
         try {
-            return answer.toCompletableFuture().get();
+            var outcome = answer.toCompletableFuture().get();
+            isPromised = outcome instanceof PublishOutcome.Confirmed
+                    || (outcome instanceof PublishOutcome.Unroutable && !message.mustRoute());
+            return outcome;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnconfirmedException("publish " + message + ": interrupted before the broker's confirm", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("a verdict never completes exceptionally", e);
+        } finally {
+            factory.sentDirectly(message, isPromised);
         }
     }
 

@@ -40,6 +40,7 @@ public final class MessageFactory {
     private final TimeOrderedIds ids;
     private final RoutingKeys keys;
     private final PublishedTypes published = new PublishedTypes();
+    private volatile @Nullable DirectSends archive;
 
     public MessageFactory(
             URI source,
@@ -64,16 +65,26 @@ public final class MessageFactory {
 
     /** Creates a message. Without a correlation in the options, it starts a new chain. */
     public <T extends Record> Routed<T> message(T data, PublishOptions given) {
+        return message(data, given, null, StableIds.Use.PUBLISH);
+    }
+
+    /** A reply gets no stable id, because its saga may have ignored an earlier copy. */
+    public <T extends Record> Routed<T> message(
+            T data, PublishOptions given, @Nullable StableIds stable, StableIds.Use use) {
         var type = types.typeOfData(data);
         var options = CauseMarks.onto(interception.publishing(data, given));
         // One reading for id and time: an inbox then needs only one row and one lookup.
         var now = environment.now().truncatedTo(ChronoUnit.MICROS);
-        var id = options.id() != null ? options.id() : ids.next(now).toString();
+        var subject = options.subject() != null ? options.subject() : type.subjectOf(data);
+        var known = options.id();
+        if (known == null && stable != null && type.kind() != MessageType.Kind.REPLY)
+            known = stable.next(use, type.name(), subject);
+        var id = known != null ? known : ids.next(now).toString();
         var correlation = options.correlation();
         var traced = tracing.created(type.name(), id, correlation);
         var message = Message.builder(id, source, type.name(), data)
                 .time(options.time() != null ? options.time() : now)
-                .subject(options.subject() != null ? options.subject() : type.subjectOf(data))
+                .subject(subject)
                 .dataschema(type.dataschema())
                 .correlationId(correlation == null ? id : correlation.id())
                 .causationId(correlation == null ? null : correlation.causationId())
@@ -84,7 +95,7 @@ public final class MessageFactory {
                 type,
                 exchangeOf(type, options.exchange()),
                 keys.of(type, options.routingKey()),
-                options.id() == null);
+                known == null);
     }
 
     /** Only a declared exchange is sure to exist. A misspelt one would hold up its subject in the outbox. */
@@ -96,7 +107,8 @@ public final class MessageFactory {
     }
 
     /** Creates a message for later. Its generated id holds the due time, because a retention counts from that time. */
-    public <T extends Record> Routed<T> scheduled(T data, Instant due, PublishOptions options) {
+    public <T extends Record> Routed<T> scheduled(T data, Instant due, PublishOptions options, StableIds stable) {
+        if (stable.hasOrigin()) return message(data, options.time(due), stable, StableIds.Use.SCHEDULE);
         boolean getsDueId = options.id() == null && due.isAfter(environment.now()) && due.isBefore(LATEST_ID);
         return message(data, (getsDueId ? options.id(ids.at(due).toString()) : options).time(due));
     }
@@ -106,6 +118,20 @@ public final class MessageFactory {
         if (options.id() != null)
             throw new IllegalArgumentException("messages of a batch cannot share the id " + options.id());
         return options;
+    }
+
+    /** Turns stable ids on. Call it before the first message. */
+    public void archiveTo(DirectSends direct) {
+        archive = direct;
+    }
+
+    public boolean hasStableIds() {
+        return archive != null;
+    }
+
+    void sentDirectly(PendingMessage message, boolean isPromised) {
+        var direct = archive;
+        if (direct != null) direct.sent(message, isPromised);
     }
 
     public Interception interception() {

@@ -116,6 +116,7 @@ public final class Requests implements Requester {
                 usual.timestamp(),
                 usual.headers());
         var request = new OutgoingMessage(plain.exchange(), plain.routingKey(), properties, plain.body());
+        factory.sentDirectly(pending, false);
         var unused = KeyedPublish.to(broker, new PendingMessage(request, pending.subject(), pending.mustRoute()))
                 .thenAccept(outcome -> {
                     if (outcome instanceof PublishOutcome.Unknown) return;

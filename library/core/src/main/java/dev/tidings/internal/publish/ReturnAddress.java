@@ -37,6 +37,9 @@ public record ReturnAddress(String queue, String saga, String step, int attempt,
     /** Absent in the first round. */
     public static final String ROUND = "saganewround";
 
+    /** {@code true} on a command whose saga sends the same id again after a restore. A duplicate then gets the answer again. */
+    public static final String REPEATS = "sagarepeats";
+
     public ReturnAddress {
         requireNonNull(queue, "queue");
         requireNonNull(saga, "saga");
@@ -70,7 +73,7 @@ public record ReturnAddress(String queue, String saga, String step, int attempt,
         return round == 0 ? with : with.extension(ROUND, Integer.toString(round));
     }
 
-    static boolean isQueue(String name) {
+    public static boolean isQueue(String name) {
         return REPLIES.matcher(name).matches();
     }
 

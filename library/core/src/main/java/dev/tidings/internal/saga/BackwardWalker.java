@@ -44,7 +44,7 @@ final class BackwardWalker<S extends Record> {
                 return;
             }
             if (leaf instanceof LocalStep<S> local && local.compensation() != null) {
-                draft.make(local.compensation());
+                draft.make(local.name(), true, local.compensation());
                 draft.settle(local, StepPhase.COMPENSATED);
             }
         }

@@ -119,7 +119,8 @@ final class Draft<S extends Record> {
     }
 
     /** Makes a change in the saga's own database. */
-    void make(LocalChange<S> change) throws Exception {
+    void make(String step, boolean undoes, LocalChange<S> change) throws Exception {
+        locals.enter(step, undoes);
         state = locals.make(change, state);
     }
 

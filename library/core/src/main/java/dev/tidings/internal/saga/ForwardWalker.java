@@ -44,7 +44,7 @@ final class ForwardWalker<S extends Record> {
             }
             case LocalStep<S> local -> {
                 if (draft.step(local) == null) {
-                    draft.make(local.change());
+                    draft.make(local.name(), false, local.change());
                     draft.settle(local, StepPhase.DONE);
                 }
                 yield true;

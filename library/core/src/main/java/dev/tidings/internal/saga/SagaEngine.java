@@ -76,7 +76,14 @@ public final class SagaEngine {
         this.contexts = new SagaContexts(
                 parts.answers(), parts.unitOfWork().interception().propagation(), parts.source());
         this.waits = new VersionWaits.Parts(parts.waits(), parts.views(), parts.format(), parts.types(), contexts);
-        var working = new SagaProcess.Parts(store, parts.horizon(), parts.format(), clock, parts.source(), contexts);
+        var working = new SagaProcess.Parts(
+                store,
+                parts.horizon(),
+                parts.format(),
+                clock,
+                parts.source(),
+                contexts,
+                parts.unitOfWork().hasStableIds());
         for (var saga : definitions) add(SagaDefinition.of(saga), working, parts.environment());
         var waiting = sagas.values().stream()
                 .flatMap(versions -> versions.all().stream())
@@ -103,7 +110,8 @@ public final class SagaEngine {
     private <S extends Record> void add(SagaDefinition<S> saga, SagaProcess.Parts parts, Environment environment) {
         SagaRules.require(saga);
         var machine = new SagaMachine<>(saga, environment.random());
-        sagas.computeIfAbsent(saga.name(), name -> new SagaVersions(name, store, contexts, ids))
+        sagas.computeIfAbsent(
+                        saga.name(), name -> new SagaVersions(name, store, contexts, parts.hasStableIds() ? null : ids))
                 .add(new SagaProcess<>(saga, machine, new VersionWaits(saga, waits), waits.types(), parts));
     }
 

@@ -25,6 +25,9 @@ final class SagaMachine<S extends Record> {
     /** Makes changes in the transaction of the transition. */
     interface Locals<S> {
         S make(LocalChange<S> change, S state) throws Exception;
+
+        /** Names the step whose change comes next. */
+        default void enter(String step, boolean undoes) {}
     }
 
     /**

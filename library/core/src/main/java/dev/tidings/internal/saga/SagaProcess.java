@@ -65,7 +65,8 @@ final class SagaProcess<S extends Record> {
             MessageFormat format,
             SagaClock clock,
             URI source,
-            SagaContexts contexts) {}
+            SagaContexts contexts,
+            boolean hasStableIds) {}
 
     SagaProcess(SagaDefinition<S> saga, SagaMachine<S> machine, VersionWaits waits, MessageTypes types, Parts parts) {
         this.saga = saga;
@@ -123,7 +124,7 @@ final class SagaProcess<S extends Record> {
         var reservation = new Reservation(id, key, start.state().apply(event), message, tx);
         SagaMachine.Decision<S> decision;
         try {
-            decision = machine.begin(id, reservation.state, parts.clock().now(), reservation);
+            decision = machine.begin(id, reservation.state, parts.clock().now(), new LocalSteps<>(id, tx, reservation));
         } catch (BegunBeforeException e) {
             return false;
         }
@@ -281,7 +282,7 @@ final class SagaProcess<S extends Record> {
 
     private @Nullable SagaInstance<S> apply(
             KeptSaga kept, SagaInstance<S> before, Cause cause, Keeping keeping, Transaction tx) throws Exception {
-        var decision = machine.decide(before, cause.event(), cause.at(), locals(tx));
+        var decision = machine.decide(before, cause.event(), cause.at(), locals(kept.id(), tx));
         if (!decision.applied()) return null;
         var after = decision.after();
         var steps = after.changesSince(before.steps());
@@ -295,8 +296,14 @@ final class SagaProcess<S extends Record> {
         return after;
     }
 
-    private SagaMachine.Locals<S> locals(Transaction tx) {
-        return (change, state) -> change.make(state, tx);
+    private SagaMachine.Locals<S> locals(UUID id, Transaction tx) {
+        return new LocalSteps<S>(id, tx, (change, state) -> change.make(state, tx));
+    }
+
+    private PublishOptions forCommand() {
+        return parts.hasStableIds()
+                ? PublishOptions.none().extension(ReturnAddress.REPEATS, "true")
+                : PublishOptions.none();
     }
 
     private void carryOut(SagaInstance<S> after, List<Effect> effects, Transaction tx) throws SQLException {
@@ -305,8 +312,7 @@ final class SagaProcess<S extends Record> {
                 case Effect.Send(var sent, var round, var command) ->
                     tx.publish(
                             (Record) command,
-                            address(after, sent, round)
-                                    .onto(PublishOptions.none().id(messageId(after.id(), sent))));
+                            address(after, sent, round).onto(forCommand().id(messageId(after.id(), sent))));
                 case Effect.OfWait ofWait -> waits.carryOut(after.id(), ofWait, tx);
                 case Effect.Publish(var event) ->
                     tx.publish(event, PublishOptions.none().id(after.id() + ".end"));

@@ -10,6 +10,7 @@ import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
 import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.publish.StableIds;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.MessageType;
@@ -45,10 +46,10 @@ final class SagaVersions {
     private final String name;
     private final SagaStore store;
     private final SagaContexts contexts;
-    private final TimeOrderedIds ids;
+    private final @Nullable TimeOrderedIds ids; // null if ids are stable
     private final TreeMap<Integer, SagaProcess<?>> versions = new TreeMap<>();
 
-    SagaVersions(String name, SagaStore store, SagaContexts contexts, TimeOrderedIds ids) {
+    SagaVersions(String name, SagaStore store, SagaContexts contexts, @Nullable TimeOrderedIds ids) {
         this.name = name;
         this.store = store;
         this.contexts = contexts;
@@ -141,7 +142,10 @@ final class SagaVersions {
             Executor logging)
             throws Exception {
         if (newest.ownSubtypes().skips(message)) return;
-        var id = ids.next();
+        var id = ids != null
+                ? ids.next()
+                : StableIds.Origin.ofMessage("saga " + name, message)
+                        .idOf(List.of(String.valueOf(start.key().apply(message.data()))));
         if (!newest.ownSubtypes().marking(() -> newest.begin(id, start, message, tx))) {
             newest.waits().requireSameScope(String.valueOf(start.key().apply(message.data())), message, tx);
             logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));

@@ -3,6 +3,7 @@ package dev.tidings.internal.transaction;
 import dev.tidings.Publisher;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.publish.ConfirmedPublisher;
+import dev.tidings.internal.publish.DirectSends;
 import dev.tidings.internal.publish.MessageFactory;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.PublishedTypes;
@@ -52,6 +53,11 @@ public final class Messaging {
             Environment environment) {
         var factory = new MessageFactory(source, types, format, tracing, interception, environment);
         return new Messaging(factory, broker);
+    }
+
+    /** Turns stable ids on, and reports the messages that bypass the outbox. Call it before all else. */
+    public void archiveTo(DirectSends direct) {
+        factory.archiveTo(direct);
     }
 
     /** Returns a publisher that sends directly to the broker. */

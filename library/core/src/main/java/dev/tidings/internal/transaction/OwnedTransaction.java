@@ -12,6 +12,7 @@ import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.MessageFactory;
 import dev.tidings.internal.publish.MessageFactory.Routed;
 import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.internal.publish.StableIds;
 import dev.tidings.spi.PendingBatch;
 import dev.tidings.spi.WorkThread;
 import dev.tidings.spi.store.PendingMessage;
@@ -43,6 +44,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     private final RollbackWatch watch = new RollbackWatch(this);
     private final CaughtFailures failures = new CaughtFailures();
     private final TransactionOrder order = new TransactionOrder();
+    private final StableIds ids = new StableIds(watch::position);
     private final List<RestorePoint> restorePoints = new CopyOnWriteArrayList<>(); // the thread of an abort reads it
 
     private @Nullable MessageFactory factory;
@@ -95,6 +97,27 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     /** Returns null unless Tidings has given this object to a handler or other work. */
     public static @Nullable OwnedTransaction behind(Transaction tx) {
         return tx instanceof Supplier<?> open && open.get() instanceof OwnedTransaction owner ? owner : null;
+    }
+
+    /** Lets the following ids of a transaction derive from this work, if stable ids are on. */
+    public static void deriveIds(Transaction tx, StableIds.@Nullable Origin origin) {
+        var owner = origin == null ? null : ownerOf(tx);
+        if (owner != null && owner.factory != null && owner.factory.hasStableIds()) owner.ids.begin(origin);
+    }
+
+    /** Returns ids without an origin if the application has begun the transaction. */
+    public static StableIds idsOf(Transaction tx) {
+        var owner = ownerOf(tx);
+        return owner == null ? new StableIds(() -> 0) : owner.ids;
+    }
+
+    private static @Nullable OwnedTransaction ownerOf(Transaction tx) {
+        var owner = behind(tx);
+        return owner == null && tx.connection() instanceof TrackedConnection tracked ? tracked.owner() : owner;
+    }
+
+    StableIds ids() {
+        return ids;
     }
 
     public CaughtFailures failures() {
@@ -168,7 +191,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
             strategy().requireRoom();
             var each = options.get();
             var more = events.stream()
-                    .map(event -> requireNonNull(factory).message(event, each))
+                    .map(event -> requireNonNull(factory).message(event, each, ids, StableIds.Use.PUBLISH))
                     .toList();
             var encoded = pending(more);
             for (int i = 0; i < more.size(); i++) writes.note(more.get(i), encoded.get(i));
@@ -196,7 +219,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     public <T extends Record> ScheduledMessage<T> schedule(Instant due, T event, PublishOptions options) {
         return failures.publishing(() -> {
             var exact = due.truncatedTo(ChronoUnit.MICROS);
-            var routed = requireNonNull(factory).scheduled(event, exact, options);
+            var routed = requireNonNull(factory).scheduled(event, exact, options, ids);
             if (!isMuted) {
                 var scheduler = strategy();
                 wrote(List.of());
@@ -261,6 +284,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
      */
     void rolledBackTo(long mark, boolean wasUnseen) {
         int before = size();
+        ids.dropSince(mark);
         if (writes.dropSince(mark)) {
             boolean mayDiffer =
                     wasUnseen ? size() < before && framework.hasEntities() : framework.hasUnflushedChanges();
@@ -278,6 +302,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     }
 
     void dropSince(long mark) {
+        ids.dropSince(mark);
         writes.dropSince(mark);
         hasFlushedOldChanges &= hasWritten();
     }
@@ -285,6 +310,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     /** Reports a commit by the application itself. The waiting messages of its rows follow with the next commit. */
     void committedEarly() {
         writes.rowsCommitted();
+        ids.committed();
     }
 
     public void refuseCommit(String why) {

@@ -63,6 +63,10 @@ public final class UnitOfWork implements UsedKeys.Holder {
         return !transactions.equals(ofBookkeeping);
     }
 
+    public boolean hasStableIds() {
+        return factory.hasStableIds();
+    }
+
     public int poolSize() {
         return transactions.poolSize();
     }
@@ -167,6 +171,7 @@ public final class UnitOfWork implements UsedKeys.Holder {
         /** Runs one part. If it throws, its messages are dropped, and the caller must undo its changes in the database. */
         public <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception {
             owner.order().restart();
+            owner.ids().begin(null);
             return run(correlation, tx -> {
                 R result = work.run(tx);
                 owner.framework().writeChanges();

@@ -19,7 +19,8 @@ public enum Page {
     STUCK_SAGAS,
     EVENTS,
     PROJECTION,
-    ACTIVITY;
+    ACTIVITY,
+    AUDIT;
 
     private static final String OF_PROJECTION = "projection:";
     private static final String OF_RECURRING = "recurring:";
@@ -37,6 +38,7 @@ public enum Page {
             case SAGAS -> with(with("sagas", "service", service), "name", name);
             case STUCK_SAGAS -> with(SAGAS.address(service, name), "status", "STUCK");
             case ACTIVITY -> with("activity", "service", service);
+            case AUDIT -> "audit";
             case EVENTS -> with("events", "service", service);
             case PROJECTION -> with(with("events/projection", "service", service), "name", name);
         };

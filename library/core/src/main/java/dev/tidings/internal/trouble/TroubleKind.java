@@ -65,6 +65,7 @@ public enum TroubleKind {
             faces("stoppedProjections", "ProjectionStopped", Page.PROJECTION)),
     APPEND_OPEN(ERROR, STORE, "An open transaction holds events back", faces("openAppend", "AppendOpen", Page.EVENTS)),
     JOB_STALLED(WARNING, STORE, "A bulk job does not continue", faces("stalledJobs", "JobStalled", Page.ACTIVITY)),
+    MESSAGES_MISSING(ERROR, STORE, "Messages are missing", faces("missingMessages", "MessagesMissing", Page.AUDIT)),
 
     QUEUE_UNCONSUMED(
             ERROR, BROKER, "Nobody consumes a queue", faces("unconsumedQueues", "SubscriptionAbsent", Page.QUEUE)),

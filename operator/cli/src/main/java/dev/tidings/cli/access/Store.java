@@ -101,6 +101,10 @@ public final class Store {
 
     /** Returns the user who runs this tool, as the audit trail names them. */
     public String who() {
+        return operator();
+    }
+
+    public static String operator() {
         return System.getProperty("user.name") + " (command line)";
     }
 

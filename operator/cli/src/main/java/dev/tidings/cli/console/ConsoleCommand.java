@@ -1,6 +1,6 @@
 package dev.tidings.cli.console;
 
-import dev.tidings.ConfigurationException;
+import dev.tidings.cli.access.Databases;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.console.standalone.StandaloneConsole;
 import dev.tidings.console.web.Role;
@@ -14,7 +14,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -52,7 +51,6 @@ import picocli.CommandLine.Spec;
         })
 public final class ConsoleCommand implements Callable<Integer> {
 
-    private static final String URL = EnvironmentVariables.DATABASE_URL;
     private static final String TOKEN = "TIDINGS_CONSOLE_TOKEN";
 
     private final Map<String, String> environment;
@@ -156,17 +154,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     }
 
     private Services services() throws UnreachableException {
-        var urls = environment.keySet().stream()
-                .filter(key -> key.matches(URL + "(_\\d+)?") && variable(key) != null)
-                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-                .toList();
-        if (urls.isEmpty())
-            throw wrong("This needs a database: set TIDINGS_DATABASE_URL, TIDINGS_DATABASE_USER and"
-                    + " TIDINGS_DATABASE_PASSWORD.");
-        if (urls.size() > 1 && !schemas.isEmpty())
-            throw wrong("--schema needs one database. With several, grant each role only the schemas to show.");
-        var services = Services.builder();
-        for (var url : urls) addDatabase(services, url);
+        var services = new Databases(environment, spec.commandLine()).addTo(Services.builder(), schemas);
         var broker = variable(EnvironmentVariables.BROKER_URI);
         var variables = new EnvironmentVariables(environment);
         var shared = variables.ofQueues();
@@ -176,22 +164,6 @@ public final class ConsoleCommand implements Callable<Integer> {
         if (broker != null) services.broker(broker);
         if (shared != null) services.queues(shared);
         return services.build();
-    }
-
-    /** Each database has credentials of its own, so that no password reaches a server by mistake. */
-    private void addDatabase(Services.Builder services, String url) throws UnreachableException {
-        var suffix = url.substring(URL.length());
-        try {
-            services.database(
-                    environment.getOrDefault(url, ""),
-                    variable("TIDINGS_DATABASE_USER" + suffix),
-                    variable("TIDINGS_DATABASE_PASSWORD" + suffix),
-                    schemas.stream().distinct().toArray(String[]::new));
-        } catch (UnreachableException e) {
-            throw new UnreachableException(url, e.reason(), e.remedy());
-        } catch (ConfigurationException e) {
-            throw wrong("--schema: " + e.getMessage());
-        }
     }
 
     private InetAddress listening() {

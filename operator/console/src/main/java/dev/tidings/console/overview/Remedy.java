@@ -50,6 +50,7 @@ public record Remedy(@Nullable String href, String label, String advice) {
             case DEAD_LETTERS, SUBJECTS_BLOCKED -> "Replay or discard";
             case SAGAS_STUCK -> "Resume or skip";
             case SAGAS_FAILING -> "Retry or cancel";
+            case MESSAGES_MISSING -> "Repair the queue";
             case QUEUE_PAUSED -> "Resume the queue";
             case PROJECTION_PARKED -> "Retry the streams";
             default -> null;

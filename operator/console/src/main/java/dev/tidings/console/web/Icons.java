@@ -20,6 +20,7 @@ public final class Icons {
             case "sagas" -> "M2 2.25h3.5v3.5H2zM10.5 10.25H14v3.5h-3.5zM5.5 4H11a2 2 0 0 1 0 4H5a2 2 0 0 0 0 4h5.5";
             case "events" -> "M8 2l6 3l-6 3l-6-3zM2 8l6 3l6-3M2 11l6 3l6-3";
             case "contracts" -> "M3.25 1.75h6l3.5 3.5v9h-9.5zM9 2v3.5h3.5M5.75 8.5h4.5M5.75 11.25h3";
+            case "audit" -> "M2 4l1.5 1.5L6 2.75M8.5 4.25H14M2 11l1.5 1.5L6 9.75M8.5 11.25H14";
             case "activity" -> "M1.5 8h3l2-5l3 10l2-5h3";
             case "search" -> "M7 2.25a4.75 4.75 0 1 0 0 9.5a4.75 4.75 0 1 0 0-9.5M10.5 10.5L14 14";
             case "logout" -> "M6.5 2.5h-4v11h4M6.5 8H14m-3-3l3 3l-3 3";

@@ -283,7 +283,8 @@ class ShopInChromiumTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void each_page_and_each_action_has_been_in_the_browser(TestConsole console) {
-        var routes = console.standalone().routes().stream().filter(route -> route.api() == null);
+        var routes = console.standalone().routes().stream()
+                .filter(route -> route.api() == null && !AuditInChromiumTest.covers(route));
 
         assertThat(person.visited()).containsAll(routes.map(Route::toString).toList());
     }

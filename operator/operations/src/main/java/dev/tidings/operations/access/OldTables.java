@@ -10,15 +10,23 @@ import java.util.Set;
 /** The remedy for tables of an earlier release. */
 public final class OldTables {
 
-    /** The last migration of preview 4. The next one adds only the record of changes. */
+    /** The last migration of preview 4. Later ones add only the record of changes, and the archive. */
     private static final int BEFORE_CHANGES = 24;
 
-    private static final Set<String> OF_CHANGES =
-            Set.of("service_revision", "service_declaration", "service_link", "service_dropped", "service_broker_note");
+    private static final Set<String> OF_CHANGES = Set.of(
+            "service_revision",
+            "service_declaration",
+            "service_link",
+            "service_dropped",
+            "service_broker_note",
+            "archive",
+            "archive_state",
+            "archive_instance",
+            "archive_queue");
 
     private OldTables() {}
 
-    /** Returns whether the tables serve everything but the verb {@code queues}. */
+    /** Returns whether the tables serve everything but the verb {@code queues} and the archive. */
     public static boolean lackOnlyChanges(StoreInspection store) {
         return OF_CHANGES.equals(Set.copyOf(store.missingTables())) && versionOf(store) == BEFORE_CHANGES;
     }

@@ -19,6 +19,7 @@ final class SchemaChecks {
     private final Check pauses;
     private final Check projections;
     private final Check jobs;
+    private final Check missing;
     private final Check instances;
 
     SchemaChecks(Tables tables, Duration maxAge) {
@@ -33,6 +34,7 @@ final class SchemaChecks {
         this.pauses = new PausedQueues(tables);
         this.projections = new ProjectionProgress(tables);
         this.jobs = new StalledJobs(tables);
+        this.missing = new MissingMessages(tables);
         this.instances = new InstanceNotes(tables);
     }
 
@@ -60,6 +62,7 @@ final class SchemaChecks {
             case QUEUE_PAUSED -> List.of(pauses);
             case PROJECTION_PARKED, PROJECTION_BEHIND, PROJECTION_STOPPED, APPEND_OPEN -> List.of(projections);
             case JOB_STALLED -> List.of(jobs);
+            case MESSAGES_MISSING -> List.of(missing);
             case QUEUE_LATE,
                     OVER_AGE_BUDGET,
                     CIRCUIT_BREAKER_OPEN,

@@ -21,7 +21,13 @@ import java.util.function.Function;
 /** The function {@code troubles}, and rows of {@code instance_trouble}. */
 public final class PostgresTroubles implements TroubleRecords, StoreInstances {
 
-    private static final String FIND = "select code, name, rows, waited, why from {schema}.troubles(?)";
+    /** Selects the queues for which the last audit has found missing messages, and the count. */
+    public static final String MISSING = """
+        select queue, sum(value::bigint)::bigint as messages from {schema}.archive_queue, jsonb_each(missing)
+         group by queue having sum(value::bigint) > 0""";
+
+    private static final String FIND = "select code, name, rows, waited, why from {schema}.troubles(?)"
+            + " union all select 'messages-missing', queue, messages, null, '' from (" + MISSING + ") m";
 
     /** Skips locked rows, because another instance deletes or renews them. */
     private static final String NOTE = """

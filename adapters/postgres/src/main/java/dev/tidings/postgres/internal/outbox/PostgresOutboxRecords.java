@@ -198,7 +198,7 @@ public final class PostgresOutboxRecords implements OutboxRecords {
         return new Answer<>(server, new Claim(xmin, xmax, complete, records));
     }
 
-    private static OutboxRecord record(ResultSet row) throws SQLException {
+    static OutgoingMessage messageIn(ResultSet row) throws SQLException {
         var properties = new MessageProperties(
                 row.getString("content_type"),
                 null,
@@ -209,11 +209,15 @@ public final class PostgresOutboxRecords implements OutboxRecords {
                 row.getString("source"),
                 row.getObject("time", OffsetDateTime.class).toInstant(),
                 trace(row.getString("traceparent"), row.getString("tracestate")));
-        var message = new OutgoingMessage(
+        return new OutgoingMessage(
                 row.getString("exchange"),
                 row.getString("routing_key"),
                 OutboxHeaders.unpacked(properties),
                 row.getBytes("body"));
+    }
+
+    private static OutboxRecord record(ResultSet row) throws SQLException {
+        var message = messageIn(row);
         long behind = row.getLong("behind");
         return new OutboxRecord(
                 row.getInt("lane"),

@@ -53,7 +53,11 @@ public final class StoreTables {
             "service_declaration",
             "service_link",
             "service_dropped",
-            PostgresBrokerNotes.TABLE);
+            PostgresBrokerNotes.TABLE,
+            "archive",
+            "archive_state",
+            "archive_instance",
+            "archive_queue");
 
     private StoreTables() {}
 }

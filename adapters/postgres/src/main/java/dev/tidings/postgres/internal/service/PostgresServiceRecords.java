@@ -1,10 +1,12 @@
 package dev.tidings.postgres.internal.service;
 
+import dev.tidings.internal.archive.ArchiveRecords;
 import dev.tidings.internal.change.BrokerNotes;
 import dev.tidings.internal.change.ChangeRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
+import dev.tidings.postgres.internal.outbox.PostgresArchive;
 import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
 import java.sql.PreparedStatement;
@@ -18,7 +20,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Rows of the {@link #TABLES}. The driver sends all statements of a call at once, as one transaction. So an instance
  * that hangs holds no lock.
  */
-public final class PostgresServiceRecords implements ServiceRecords, ChangeRecords.Source, BrokerNotes.Source {
+public final class PostgresServiceRecords
+        implements ServiceRecords, ChangeRecords.Source, BrokerNotes.Source, ArchiveRecords.Source {
 
     /** A service runs without rights on these tables. */
     public static final List<String> TABLES =
@@ -106,6 +109,11 @@ public final class PostgresServiceRecords implements ServiceRecords, ChangeRecor
     @Override
     public BrokerNotes brokerNotes() {
         return new PostgresBrokerNotes(database, schema);
+    }
+
+    @Override
+    public ArchiveRecords archive() {
+        return new PostgresArchive(database, schema);
     }
 
     @Override

@@ -152,8 +152,7 @@ class ReservationsTest {
         assertThat(wouldGrant("chair", 20, 20)).isFalse();
 
         world.execute("select setval('" + SEQUENCE + "', 60)");
-        assertThat(wouldGrant("chair", 20, 20))
-                .as("a row far below the floor").isFalse();
+        assertThat(wouldGrant("chair", 20, 20)).as("a row far below the floor").isFalse();
 
         world.execute("update {schema}.outbox_floor set origin = {schema}.outbox_origin(1, lane)");
         assertThat(wouldGrant("chair", 20, 20)).isFalse();
@@ -202,15 +201,16 @@ class ReservationsTest {
     }
 
     @Test
-void a_sequence_that_passes_its_floor_again_by_rollbacks_hides_no_predecessor() throws SQLException {
-    storeFloor(50);
-    world.execute("select setval('" + SEQUENCE + "', 20)");
-    reserve("chair", 10, 10);
+    void a_sequence_that_passes_its_floor_again_by_rollbacks_hides_no_predecessor() throws SQLException {
+        storeFloor(50);
+        world.execute("select setval('" + SEQUENCE + "', 20)");
+        reserve("chair", 10, 10);
 
-    for (int rollbacks = 0; rollbacks < 40; rollbacks++) assertThat(wouldGrant("chair", 20, 20)).isFalse();
-}
+        for (int rollbacks = 0; rollbacks < 40; rollbacks++)
+            assertThat(wouldGrant("chair", 20, 20)).isFalse();
+    }
 
-private void storeFloor(long id) throws SQLException {
+    private void storeFloor(long id) throws SQLException {
         world.execute(KnownServers.in(
                 "insert into {schema}.outbox_floor select %1$d, %2$d, 1, {schema}.outbox_origin({server}, %1$d::smallint)"
                         .formatted(LANE, id)));

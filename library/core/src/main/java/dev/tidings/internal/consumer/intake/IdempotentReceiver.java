@@ -11,6 +11,9 @@ import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.inbox.MessageIdentity;
 import dev.tidings.internal.inbox.SlowestPartition;
+import dev.tidings.internal.publish.ReturnAddress;
+import dev.tidings.internal.publish.StableIds;
+import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.UnitOfWork;
@@ -63,6 +66,7 @@ public final class IdempotentReceiver {
     private final @Nullable Unhandled unhandled;
     private final @Nullable FirstCopies firstCopies;
     private volatile @Nullable LookAhead ahead;
+    private volatile @Nullable Memory receipts;
     private final Map<MessageIdentity, CountDownLatch> underWay = new ConcurrentHashMap<>();
 
     /** The inbox with its reader and its keeper, which all consumers share. */
@@ -79,6 +83,13 @@ public final class IdempotentReceiver {
 
         InboxKey keyOf(String queue, Message<?> message) {
             return InboxKey.of(consumerOf(queue, message.type()), message);
+        }
+
+        /** Adds the keys that the inbox lacks. */
+        boolean note(Connection transaction, String queue, List<Message<?>> messages) throws SQLException {
+            return inbox.add(
+                    transaction,
+                    messages.stream().map(each -> keyOf(queue, each)).toList());
         }
     }
 
@@ -104,6 +115,18 @@ public final class IdempotentReceiver {
     /** Lets queries also ask for waiting deliveries. Only for a queue whose messages all take turns, in any order. */
     public void lookAhead(LookAhead ahead) {
         this.ahead = ahead;
+    }
+
+    /** Notes handled messages for the audit, although the queue detects its duplicates itself. */
+    public void keepReceipts(Memory shared) {
+        receipts = shared;
+    }
+
+    /** Returns null if a handler's messages get random ids. Without the inbox, each copy has effects of its own. */
+    public StableIds.@Nullable Origin originOf(Message<?> message) {
+        if (memory == null || !unitOfWork.hasStableIds()) return null;
+        var name = memory.inbox() instanceof LinkedInbox linked ? linked.firstNameOf(queue, message.type()) : queue;
+        return StableIds.Origin.ofMessage(name, message);
     }
 
     /**
@@ -215,7 +238,8 @@ public final class IdempotentReceiver {
      */
     public boolean remember(Transaction tx, InboundMessage inbound, Message<?> message)
             throws SQLException, HandledMeanwhileException {
-        if (memory != null && !rememberAll(tx.connection(), List.of(message))) throw new HandledMeanwhileException();
+        if ((memory != null || receipts != null) && !rememberAll(tx.connection(), List.of(message)))
+            throw new HandledMeanwhileException();
         var claim = inbound.claim();
         if (claim == null) return true;
         if (unitOfWork.isOfFramework()
@@ -244,6 +268,8 @@ public final class IdempotentReceiver {
      * @return false if one took effect before; the transaction must roll back. The store may also report this later
      */
     public boolean rememberAll(Connection transaction, List<Message<?>> messages) throws SQLException {
+        var noted = receipts;
+        if (noted != null) noted.note(transaction, queue, messages);
         if (memory == null) return true;
         var keys = messages.stream()
                 .map(each -> requireNonNull(memory).keyOf(queue, each))
@@ -255,7 +281,9 @@ public final class IdempotentReceiver {
     /** Reports a commit, so that the inbox knows how far this consumer has come. */
     public void committed(Message<?> message) {
         if (firstCopies != null) firstCopies.saw(message);
-        if (memory != null) memory.keeper().handled(InboxKey.of(queue, message));
+        // The queue for replies to a retired version would keep the inbox from forgetting.
+        var kept = receipts != null && !ReturnAddress.isQueue(queue) ? receipts : memory;
+        if (kept != null) kept.keeper().handled(InboxKey.of(queue, message));
     }
 
     /**
@@ -272,6 +300,10 @@ public final class IdempotentReceiver {
     }
 
     private Admission skipDuplicate(InboundMessage inbound, Message<?> message) throws Exception {
+        var known = memory;
+        // The publisher's archive may have only this later copy, so the inbox must remember as long.
+        if (known != null && !message.time().equals(TimeOrderedIds.timeOf(message.id())) && unitOfWork.hasStableIds())
+            unitOfWork.bookkeeping().call(null, tx -> known.note(tx.connection(), queue, List.of(message)));
         if (settle(inbound)) log.info("duplicate skipped, {}; the message has taken effect", message);
         else logTakenOver(message);
         return DUPLICATE;

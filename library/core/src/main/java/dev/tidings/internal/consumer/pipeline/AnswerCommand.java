@@ -11,8 +11,10 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.internal.publish.ReturnAddress;
+import dev.tidings.internal.publish.StableIds;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.LastWrites;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
@@ -62,8 +64,21 @@ final class AnswerCommand<C, R> implements MessageHandler<C> {
         }
         var entry = answers.open(tx.connection(), address.saga(), address.step());
         KeyedFormat.requireNoErasure(format, tx::connection); // the lock may have taken long
+        var phase = address.undoes() ? "undo " + address.round() : "do";
+        OwnedTransaction.deriveIds(tx, StableIds.Origin.ofStep(address.saga(), address.step(), phase));
         if (address.undoes()) undo(message, address, entry, tx);
         else act(message, address, entry, tx);
+    }
+
+    /** Returns a handler that only sends a stored answer. */
+    MessageHandler<C> again() {
+        return (message, tx) -> {
+            var address = ReturnAddress.of(message);
+            if (address == null) return;
+            var entry = answers.open(tx.connection(), address.saga(), address.step());
+            var kept = address.undoes() ? entry.undone() : entry.undone() == null ? entry.done() : null;
+            if (kept != null) answer(address, kept, tx);
+        };
     }
 
     private void replyOutsideSaga(Message<C> message, Transaction tx) throws Exception {

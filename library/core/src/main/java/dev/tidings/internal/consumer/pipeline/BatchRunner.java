@@ -16,6 +16,7 @@ import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.InvalidMessageException;
@@ -342,11 +343,12 @@ public final class BatchRunner {
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
-    private static <T> Message<T> handle(
+    private <T> Message<T> handle(
             Message<T> message, MessageHandler<?> handler, Preparation preparation, UnitOfWork.Batch batch)
             throws Exception {
         return batch.part(message.correlation(), part -> {
             preparation.in(part);
+            OwnedTransaction.deriveIds(part, receiver.originOf(message));
             ((MessageHandler<T>) handler).on(message, part);
             return message;
         });

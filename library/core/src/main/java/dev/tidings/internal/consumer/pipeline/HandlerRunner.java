@@ -13,6 +13,7 @@ import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileE
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.OwnedTransaction;
@@ -76,12 +77,24 @@ public final class HandlerRunner {
                                 ? trace(attempt, message, content, bound, call)
                                 : LogContext.around(message, () -> trace(attempt, message, content, bound, call)));
             }
-            case Admission.Duplicate() -> DUPLICATE;
+            case Admission.Duplicate() -> answerAgain(attempt, message, content);
             case Admission.Skip() -> SKIPPED;
             case Admission.Stored(var claim) -> new AttemptOutcome.Stored(claim);
             case Admission.Refuse(var reason, var detail) ->
                 new AttemptOutcome.Failed(new Failure(attempt.number(), reason, LogText.of(detail), null, null, null));
         };
+    }
+
+    /** A restored saga has lost the first answer, and would undo finished work without it. */
+    private AttemptOutcome answerAgain(Attempt attempt, Message<?> message, Content content) throws Exception {
+        if (content.failure() != null || !message.extensions().containsKey(ReturnAddress.REPEATS)) return DUPLICATE;
+        var bound = handlers.of(message, attempt.message().incoming());
+        var repeat = bound.repeat();
+        if (repeat == null) return DUPLICATE;
+        return calls.run(message, bound.settings(), call -> {
+            call(repeat, bound, attempt, content, call);
+            return DUPLICATE;
+        });
     }
 
     private Handling.Bound handlerOf(Attempt attempt, Message<?> message, @Nullable Throwable unreadable)
@@ -128,6 +141,7 @@ public final class HandlerRunner {
         try {
             if (intent != null) call(intent, bound, attempt, content, call);
             MessageHandler<T> once = (current, tx) -> {
+                OwnedTransaction.deriveIds(tx, receiver.originOf(message));
                 handler.on(current, tx);
                 swallowed.set(
                         requireNonNull(OwnedTransaction.behind(tx)).failures().takeOfHandler());

@@ -36,23 +36,26 @@ public final class Handling {
      * A handler that is ready to run.
      *
      * @param intent commits before the handler runs; null for none
+     * @param repeat sends the stored answer to a duplicate; null unless the handler answers commands
      * @param context null if a message runs in its own context
      */
     record Bound(
             @Nullable MessageHandler<?> intent,
             Guarded handler,
+            @Nullable MessageHandler<?> repeat,
             @Nullable KeptContext context,
             TransactionSettings settings,
             boolean isBookkeeping) {
 
-        Bound(@Nullable MessageHandler<?> intent, Guarded handler) {
-            this(intent, handler, null, TransactionSettings.DEFAULT, false);
+        Bound(@Nullable MessageHandler<?> intent, Guarded handler, MessageHandler<?> repeat) {
+            this(intent, handler, repeat, null, TransactionSettings.DEFAULT, false);
         }
 
         Bound around(UnaryOperator<MessageHandler<?>> wrapping) {
             return new Bound(
                     intent == null ? null : wrapping.apply(intent),
                     (permit, incoming) -> wrapping.apply(handler.by(permit, incoming)),
+                    repeat,
                     context,
                     settings,
                     isBookkeeping);
@@ -106,7 +109,7 @@ public final class Handling {
     private static Handling by(MessageHandler<?> handler, @Nullable KeptContext context, TransactionSettings settings) {
         return new Handling(
                 (answers, format, allowed) ->
-                        new Bound(null, (permit, incoming) -> permit.around(handler), context, settings, false),
+                        new Bound(null, (permit, incoming) -> permit.around(handler), null, context, settings, false),
                 UnaryOperator.identity(),
                 null,
                 false);
@@ -119,7 +122,7 @@ public final class Handling {
     static Bound boundTo(Bookkeeper keeper) {
         Guarded handler =
                 (permit, incoming) -> (MessageHandler<Object>) (message, tx) -> keeper.on(message, incoming, tx);
-        return new Bound(null, handler, null, TransactionSettings.DEFAULT, true);
+        return new Bound(null, handler, null, null, TransactionSettings.DEFAULT, true);
     }
 
     /** @param intent null for none */
@@ -139,7 +142,8 @@ public final class Handling {
                                     types,
                                     kept,
                                     format,
-                                    message -> allowed.addressOf(incoming.properties(), message)));
+                                    message -> allowed.addressOf(incoming.properties(), message)),
+                            new AnswerCommand<C, R>(handler, types, kept, format, message -> null).again());
                 },
                 UnaryOperator.identity(),
                 replies,

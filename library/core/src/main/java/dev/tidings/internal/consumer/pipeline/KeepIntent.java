@@ -4,6 +4,8 @@ import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.Transaction;
 import dev.tidings.internal.publish.ReturnAddress;
+import dev.tidings.internal.publish.StableIds;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.spi.store.Answers;
 
 /**
@@ -36,6 +38,7 @@ final class KeepIntent<C> implements MessageHandler<C> {
             return;
         }
         if (entry.begun() || entry.done() != null || entry.undone() != null) return;
+        OwnedTransaction.deriveIds(tx, StableIds.Origin.ofStep(address.saga(), address.step(), "intend"));
         keep(message, tx);
         answers.keep(tx.connection(), address.saga(), address.step(), entry.begin());
     }

@@ -196,6 +196,9 @@ public record TidingsProperties(
      *     queue. At least 1d.
      * @param retention Time for which ended sagas, answers to their commands and append ids are kept. At least 1d, and
      *     longer than any saga takes. Default: no limit.
+     * @param archive Time for which sent messages are kept, for './tidings audit' and './tidings repair'. 1d to 365d.
+     *     It also turns stable ids on. Default: no archive.
+     * @param archiveWithoutBodies Types whose bodies the archive does not keep, such as user.created.
      * @param migrate Whether startup creates and migrates the tables, unless Liquibase is the only migration tool on
      *     the class path.
      * @param maxWaiting Maximum number of messages that wait in the outbox. Beyond it, publishing throws an
@@ -211,6 +214,8 @@ public record TidingsProperties(
             @DefaultValue("tidings") String schema,
             @DefaultValue("7d") Duration inboxRetention,
             @Nullable Duration retention,
+            @Nullable Duration archive,
+            @DefaultValue List<String> archiveWithoutBodies,
             @DefaultValue("true") boolean migrate,
             @DefaultValue("0") long maxWaiting,
             @DefaultValue("false") boolean history,
@@ -231,6 +236,9 @@ public record TidingsProperties(
                         "tidings.store.retention",
                         "is " + retention,
                         "Set it to a duration from 1d to 36500d, such as 90d.");
+            if (archive != null && (archive.toDays() < 1 || archive.toDays() > 365))
+                throw new InvalidPropertyException(
+                        "tidings.store.archive", "is " + archive, "Set it to a duration from 1d to 365d, such as 7d.");
         }
 
         /** Hides a password in the URL. */

@@ -1,0 +1,39 @@
+package dev.tidings.e2e.repair;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The command-line tool in a process of its own, with the JDBC URLs of several databases. */
+record Operator(List<String> databases) {
+
+    record Run(int exitCode, String output) {}
+
+    Process start(String arguments) throws IOException {
+        var words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                dev.tidings.cli.Launcher.class.getName()));
+        words.addAll(List.of(arguments.split(" +", -1)));
+        var builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.startsWith("TIDINGS_") || name.equals("JAVA_TOOL_OPTIONS"));
+        for (int i = 0; i < databases.size(); i++)
+            builder.environment().put("TIDINGS_DATABASE_URL" + (i == 0 ? "" : "_" + (i + 1)), databases.get(i));
+        return builder.start();
+    }
+
+    Run run(String arguments) throws IOException, InterruptedException {
+        var process = start(arguments);
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        System.out.println("$ tidings " + arguments + "\n" + output);
+        return new Run(process.waitFor(), output);
+    }
+}

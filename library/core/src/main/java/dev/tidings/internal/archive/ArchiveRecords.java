@@ -1,0 +1,54 @@
+package dev.tidings.internal.archive;
+
+import dev.tidings.Ordering;
+import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.spi.store.Store;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** The store's archive. Each call is a transaction of its own. Thread-safe. */
+public interface ArchiveRecords {
+
+    /** The {@link dev.tidings.spi.store.ServiceRecords} of a store that has an archive. */
+    interface Source {
+        ArchiveRecords archive();
+    }
+
+    /** Returns null if the store has no archive. */
+    static @Nullable ArchiveRecords of(@Nullable Store store) {
+        return store != null && store.serviceRecords() instanceof Source source ? source.archive() : null;
+    }
+
+    /** Keeps the archive on. Returns whether all running instances have stable ids. */
+    boolean report(String instance, URI source, ArchiveSettings settings, List<Queue> queues);
+
+    /** Deletes some old messages, and returns their number. Empty if the archive is off and has none. */
+    OptionalInt upkeep();
+
+    /** Adds messages that have bypassed the outbox. A repeated call adds none twice. */
+    void add(List<Direct> messages);
+
+    /** The meaning of a queue's entries in the inbox. */
+    enum Evidence {
+        INBOX,
+        RECEIPTS,
+        NONE
+    }
+
+    record Queue(String name, Evidence evidence, Ordering ordering, boolean takesLists, Progress progress) {}
+
+    /**
+     * @param behind no message on the broker or in this instance is older; null if that is unknown
+     * @param consumers the consumers that may hold messages which the broker does not count
+     */
+    record Progress(boolean isBound, @Nullable Duration behind, int consumers) {
+        static final Progress UNKNOWN = new Progress(false, null, 0);
+    }
+
+    /** @param number rises with each message of the instance */
+    record Direct(PendingMessage message, boolean isPromised, Instant sentAt, long number) {}
+}

@@ -1,0 +1,138 @@
+package dev.tidings.console.audit;
+
+import dev.tidings.console.web.Call;
+import dev.tidings.console.web.Context;
+import dev.tidings.console.web.Json;
+import dev.tidings.console.web.Refusal;
+import dev.tidings.console.web.Response;
+import dev.tidings.console.web.Role;
+import dev.tidings.console.web.Routes;
+import dev.tidings.operations.archive.Audits;
+import dev.tidings.operations.archive.RepairRefusal;
+import dev.tidings.operations.archive.Repairs;
+import dev.tidings.operations.archive.Since;
+import java.time.Instant;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The addresses of the page Audit. None shows the body of a message. */
+public final class AuditRoutes {
+
+    private static final String PAGE = "audit";
+    private static final String REPAIR = "audit/repair";
+
+    private static final String MESSAGE = """
+        [{"source": "urn:orders", "id": "0197", "time": "2026-01-31T11:00:00Z", "type": "order.placed", "subject": "7"}]""";
+
+    private static final String AUDIT = """
+        {"running": false, "at": "2026-01-31T12:00:00Z", "proven": false, "verdict": "1 message is missing.",
+         "archives": [{"service": "orders", "since": "2026-01-24T12:00:00Z"}],
+         "queues": [{"service": "mails", "queue": "mails.queue", "handled": 90, "parked": 0, "discarded": 0, "underWay": 2,
+                     "missing": 1, "unknown": 0, "lostByPublisher": 1, "doubts": [],
+                     "missingMessages": %s, "lostMessages": %s}],
+         "outages": []}""".formatted(MESSAGE, MESSAGE);
+
+    private static final String STATUS = """
+        {"service": "mails", "queue": "mails.queue", "messages": 1, "plan": ["1 message: missing."], "state": "done",
+         "stored": 1, "why": ""}""";
+
+    private final Audits audits;
+    private final Repairs repairs;
+
+    private AuditRoutes(Context context) {
+        var repeated = context.part(Audits.class, () -> new Audits(context.services()).start());
+        this.audits = repeated;
+        this.repairs = context.part(Repairs.class, () -> new Repairs(context.services(), repeated::again));
+    }
+
+    public static void addTo(Routes routes, Context context) {
+        var own = new AuditRoutes(context);
+        own.addPages(routes);
+        own.addApi(routes);
+    }
+
+    private void addPages(Routes routes) {
+        routes.page(PAGE, Role.VIEWER, call -> call.page("audit/page.jte", page()));
+        routes.page(REPAIR, Role.VIEWER, call -> call.page("audit/repair.jte", page()));
+        routes.action(PAGE + "/again", Role.OPERATOR, call -> after(audits::again, () -> call.redirect(PAGE)));
+        routes.action(
+                REPAIR + "/plan", Role.OPERATOR, call -> after(() -> begin(call, false), () -> call.redirect(REPAIR)));
+        routes.action(
+                REPAIR + "/start", Role.OPERATOR, call -> after(() -> begin(call, true), () -> call.redirect(REPAIR)));
+        routes.action(REPAIR + "/stop", Role.OPERATOR, call -> after(repairs::stop, () -> call.redirect(REPAIR)));
+    }
+
+    private void addApi(Routes routes) {
+        routes.apiGet("archive/audit", Role.VIEWER, "Returns the last audit of sent messages.", call -> auditJson())
+                .returns(AUDIT);
+        routes.apiPost(
+                        "archive/audit",
+                        Role.OPERATOR,
+                        "Begins an audit.",
+                        call -> after(audits::again, this::auditJson))
+                .returns(AUDIT);
+        routes.apiGet("archive/repair", Role.VIEWER, "Returns the last repair of this console.", call -> repairJson())
+                .returns(STATUS);
+        routes.apiPost(
+                        "archive/repair",
+                        Role.OPERATOR,
+                        "Plans the repair of a queue, or carries it out.",
+                        call -> after(() -> begin(call, call.flag("confirmed")), this::repairJson))
+                .requiredField("service", "string", "The name of the subscriber.")
+                .requiredField("queue", "string", "The name of the queue.")
+                .field("since", "string", "An age or a time. Includes events from before the queue was bound.")
+                .field("confirmed", "boolean", "Carry the plan out.")
+                .why()
+                .refuses(409, "Another repair runs.")
+                .returns(STATUS);
+        routes.apiPost(
+                        "archive/repair/stop",
+                        Role.OPERATOR,
+                        "Stops the repair.",
+                        call -> after(repairs::stop, this::repairJson))
+                .returns(STATUS);
+    }
+
+    private static Response after(Runnable action, Supplier<Response> answer) {
+        action.run();
+        return answer.get();
+    }
+
+    /** Asks in this order, so that a finished audit never shows with the result before it. */
+    private AuditPage page() {
+        boolean isRunning = audits.isRunning();
+        var report = audits.last();
+        return new AuditPage(report, isRunning || report == null, repairs.status());
+    }
+
+    private Response auditJson() {
+        var page = page();
+        var report = page.report();
+        return Response.json(
+                (report == null ? Json.object().put("proven", false) : report.json()).put("running", page.isRunning()));
+    }
+
+    private Response repairJson() {
+        var status = repairs.status();
+        return Response.json(status == null ? Json.object().put("state", "none") : status.json());
+    }
+
+    private void begin(Call call, boolean isConfirmed) {
+        var request = new Repairs.Request(call.service().name(), call.text("queue"), since(call));
+        try {
+            if (isConfirmed) repairs.start(request, call.user().name(), call.why());
+            else repairs.plan(request);
+        } catch (RepairRefusal e) {
+            throw Refusal.conflict(String.valueOf(e.getMessage()), "");
+        }
+    }
+
+    private static @Nullable Instant since(Call call) {
+        var text = call.optional("since");
+        try {
+            return text == null ? null : Since.parse(text.strip(), call.view().now());
+        } catch (IllegalArgumentException e) {
+            throw Refusal.badRequest("The value of since is wrong: " + e.getMessage() + ".", "Correct it.");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.tidings.operations.archive;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a message for one queue. */
+public enum Fate {
+    HANDLED(Column.HANDLED, ""),
+    PARKED(Column.PARKED, ""),
+    DISCARDED(Column.DISCARDED, ""),
+    /** It waits in the subscriber's store, or in the publisher's outbox. */
+    STORED(Column.UNDER_WAY, ""),
+    /** The queue is being read, and has not got that far. */
+    ON_BROKER(Column.UNDER_WAY, ""),
+    MISSING(Column.MISSING, ""),
+    UNREAD(
+            Column.UNKNOWN,
+            "on the broker or lost; the queue is paused, stopped, or read by a consumer without the archive's setting"),
+    FORGOTTEN(Column.UNKNOWN, "older than the inbox remembers"),
+    UNWATCHED(
+            Column.UNKNOWN,
+            "sent while the subscriber did not have the archive's setting, or while the queue was being bound or renamed"),
+    NO_INBOX(Column.UNKNOWN, "the queue is at-least-once, always-bare or shared, so its inbox proves nothing"),
+    NO_ARCHIVE(
+            Column.UNKNOWN,
+            "handled, but from a publisher or a time without an archive here, so others may be missing"),
+    /** The queue did not exist yet, or had no binding for it. No column counts it. */
+    BEFORE_BINDING(null, "");
+
+    public enum Column {
+        HANDLED,
+        PARKED,
+        DISCARDED,
+        UNDER_WAY,
+        MISSING,
+        UNKNOWN;
+
+        public String title() {
+            return name().charAt(0)
+                    + name().substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    private final @Nullable Column column;
+    private final String reason;
+
+    Fate(@Nullable Column column, String reason) {
+        this.column = column;
+        this.reason = reason;
+    }
+
+    boolean isIn(Column other) {
+        return column == other;
+    }
+
+    /** Returns why the state is unknown; empty for a known one. */
+    String reason() {
+        return reason;
+    }
+}

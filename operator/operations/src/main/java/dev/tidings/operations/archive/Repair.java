@@ -1,0 +1,220 @@
+package dev.tidings.operations.archive;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.tidings.internal.archive.ArchiveRecords.Evidence;
+import dev.tidings.operations.Action;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.archive.RepairPlan.Choice;
+import dev.tidings.operations.services.Answers;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives one queue its missing messages, in the order of publishing. It keeps no state in the database: a second repair
+ * finds the messages that the first has stored. Not thread-safe.
+ */
+public final class Repair {
+
+    /** Bounds the memory. An ordered queue with more subjects to repair takes several rounds. */
+    private static final int MOST_SUBJECTS = 200_000;
+
+    /** A pause reaches all instances within five seconds. */
+    private static final String UNTIL_PAUSED = """
+        select (extract(epoch from p.since + interval '6 seconds' - clock_timestamp()) * 1000)::bigint
+          from {schema}.subscription_pause p
+         where p.queue = ? and exists (select from {schema}.service_running() r where p.queue = any(r.queues))""";
+
+    private final Landscape landscape;
+    private final Subscriber subscriber;
+    private final @Nullable Instant since;
+    private final Map<Choice, Long> counts = new EnumMap<>(Choice.class);
+
+    /** For subjects with a message to give: the last later one that has reached the subscriber. */
+    private final Map<Line, Archived.Key> overtakers = new HashMap<>();
+
+    private Archived.@Nullable Key endOfRound;
+    private @Nullable Instant lastWithRandomIds;
+    private @Nullable Instant lastForgotten;
+
+    /** Order holds for the messages of one publisher with one subject. */
+    private record Line(Archive archive, @Nullable String subject) {
+        static Line of(Archived message) {
+            return new Line(message.archive(), message.subject());
+        }
+    }
+
+    private interface Visit {
+        /** @param choice null if the subscriber has the message, or had it */
+        void to(Archived message, @Nullable Choice choice) throws SQLException;
+    }
+
+    private Repair(Landscape landscape, Subscriber subscriber, @Nullable Instant since) {
+        this.landscape = landscape;
+        this.subscriber = subscriber;
+        this.since = since;
+    }
+
+    /**
+     * Plans a repair. It changes nothing.
+     *
+     * @param service null if only one has the queue
+     * @param since limits the repair, and adds the events from before the queue was bound; null for neither
+     * @throws RepairRefusal if it could double an effect or break an order
+     */
+    public static Repair of(Answers<Service> services, @Nullable String service, String queue, @Nullable Instant since)
+            throws SQLException, InterruptedException {
+        if (!services.outages().isEmpty()) {
+            var outage = services.outages().getFirst();
+            throw new RepairRefusal("No data from " + outage.about() + ": " + outage.reason() + ". " + outage.remedy());
+        }
+        var found = find(new Landscape(services.values()), service, queue);
+        for (long millis : found.service().query(UNTIL_PAUSED, row -> row.getLong(1), queue))
+            Thread.sleep(Math.clamp(millis, 0, 6_000));
+        var landscape = new Landscape(services.values());
+        var repair = new Repair(landscape, find(landscape, service, queue), since);
+        repair.survey();
+        return repair;
+    }
+
+    private static Subscriber find(Landscape landscape, @Nullable String service, String queue) {
+        var found = landscape.subscribers().stream()
+                .filter(each -> each.queue().equals(queue)
+                        && (service == null || each.service().name().equals(service)))
+                .toList();
+        if (found.isEmpty())
+            throw new RepairRefusal("No service here has recorded the queue " + queue
+                    + ". Check its name. A new subscriber must start once, with its queue paused.");
+        if (found.size() > 1)
+            throw new RepairRefusal("Several services have the queue " + queue + ". Choose one with --service: "
+                    + found.stream().map(each -> each.service().name()).collect(joining(", ")) + ".");
+        var evidence = found.getFirst().state().evidence();
+        if (evidence == null)
+            throw new RepairRefusal(
+                    "The service of " + queue
+                            + " has no stable ids, so its handlers would publish their messages twice. Correct the data by hand, and set tidings.store.archive for the next time.");
+        if (evidence == Evidence.NONE)
+            throw new RepairRefusal("Nobody knows what " + queue + " lacks: " + Fate.NO_INBOX.reason() + ".");
+        return found.getFirst();
+    }
+
+    public RepairPlan plan() {
+        return RepairPlan.of(subscriber, counts, overtakers.size(), landscape.gapsOf(subscriber, since));
+    }
+
+    private void survey() throws SQLException {
+        counts.clear();
+        overtakers.clear();
+        endOfRound = null;
+        var open = new HashSet<Line>();
+        scan((message, choice) -> {
+            if (choice != null) counts.merge(choice, 1L, Long::sum);
+            if (!isOrdered(message)) return;
+            if (choice == null && open.contains(Line.of(message))) overtakers.put(Line.of(message), message.key());
+            if (choice == null || !choice.isGiven || endOfRound != null) return;
+            open.add(Line.of(message));
+            if (open.size() == MOST_SUBJECTS) endOfRound = message.key();
+        });
+        refuseUpTo(lastWithRandomIds, "had no stable ids, so its handlers could publish their messages twice");
+        refuseUpTo(lastForgotten, "has forgotten which messages it has handled, so they could take effect twice");
+        if (plan().messages() > 0) RepairWriter.requireStandstill(subscriber);
+    }
+
+    private void refuseUpTo(@Nullable Instant last, String why) {
+        if (last == null) return;
+        var next = last.truncatedTo(ChronoUnit.MILLIS).plusMillis(1);
+        throw new RepairRefusal("For times before " + next + ", the service of " + subscriber.queue() + " " + why
+                + ". Correct that data by hand, and repair the rest with --since " + next + ".");
+    }
+
+    private boolean isOrdered(Archived message) {
+        return subscriber.state().isOrdered() && message.subject() != null;
+    }
+
+    /** On an ordered queue, no message may pass one that is left out and may still come from the broker. */
+    private void scan(Visit visit) throws SQLException {
+        var awaited = new HashSet<Line>();
+        var messages = new MergedArchives(
+                landscape.archives(), since == null || subscriber.state().isOrdered() ? Instant.EPOCH : since);
+        for (var page = messages.next(); !page.isEmpty(); page = messages.next()) {
+            var own = page.stream()
+                    .filter(each -> each.isPromised() && subscriber.gets(each.address()))
+                    .toList();
+            var fates = subscriber.fatesOf(own).iterator();
+            for (var message : own) {
+                var fate = fates.next();
+                if (fate == Fate.BEFORE_BINDING
+                        && (!isChosen(message) || message.address().isCommand())) continue;
+                var choice = choose(message, fate);
+                if (choice != null && isOrdered(message)) {
+                    if (choice.isGiven && (awaited.size() == MOST_SUBJECTS || awaited.contains(Line.of(message))))
+                        choice = Choice.BEHIND;
+                    if (!choice.isGiven
+                            && !subscriber.hasPassed(message)
+                            && awaited.size() < MOST_SUBJECTS
+                            && fate != Fate.BEFORE_BINDING) awaited.add(Line.of(message));
+                }
+                visit.to(message, choice);
+            }
+        }
+    }
+
+    private boolean isChosen(Archived message) {
+        return since != null && !message.createdAt().isBefore(since);
+    }
+
+    private @Nullable Choice choose(Archived message, Fate fate) {
+        var choice = switch (fate) {
+            case HANDLED, PARKED, DISCARDED, STORED -> null;
+            case MISSING -> Choice.MISSING;
+            case ON_BROKER, UNREAD -> subscriber.state().isRunning() ? Choice.UNDER_WAY : Choice.UNREAD;
+            case BEFORE_BINDING, UNWATCHED -> since == null ? Choice.UNKNOWN : Choice.HISTORY;
+            case FORGOTTEN, NO_INBOX, NO_ARCHIVE -> Choice.UNKNOWN;
+        };
+        if (choice == null) return null;
+        if (since != null && !isChosen(message)) return Choice.EARLIER;
+        if (since != null && fate == Fate.FORGOTTEN) lastForgotten = message.createdAt();
+        if (!choice.isGiven) return choice;
+        if (message.bytes() < 0) return Choice.NO_BODY;
+        if (subscriber.hadRandomIds(message)) lastWithRandomIds = message.createdAt();
+        return choice;
+    }
+
+    /**
+     * Stores the messages for the subscriber, in small transactions. Call it right after {@link #of}.
+     *
+     * @param progress gets the number of stored messages after each transaction; its exception ends the repair
+     * @return that number
+     */
+    public long run(String who, String why, LongConsumer progress) throws SQLException {
+        var writer = new RepairWriter(
+                subscriber,
+                since,
+                new Action(
+                        who, "repair", "queue " + subscriber.queue() + (since == null ? "" : " since " + since), why),
+                progress);
+        for (long before = -1; plan().messages() > 0 && writer.stored() > before; ) {
+            before = writer.stored();
+            var end = endOfRound;
+            scan((message, choice) -> {
+                if (choice == null
+                        || !choice.isGiven
+                        || (end != null && message.key().compareTo(end) > 0)) return;
+                writer.add(
+                        message,
+                        overtakers.getOrDefault(Line.of(message), message.key()).compareTo(message.key()) > 0);
+            });
+            writer.flush();
+            if (end == null) break;
+            survey();
+        }
+        return writer.stored();
+    }
+}

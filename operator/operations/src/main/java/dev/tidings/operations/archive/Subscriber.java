@@ -1,0 +1,221 @@
+package dev.tidings.operations.archive;
+
+import dev.tidings.internal.archive.ArchiveRecords.Evidence;
+import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.ByIndex;
+import dev.tidings.operations.Service;
+import dev.tidings.postgres.internal.jdbc.SqlArrays;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** One queue of a service, and what its tables say of archived messages. Not thread-safe. */
+final class Subscriber {
+
+    /** Covers deliveries on their way, a consumer whose connection hangs, and clocks that disagree. */
+    private static final Duration MARGIN = TroubleKind.LATE_AFTER;
+
+    private static final int MOST_ADDRESSES = 10_000;
+
+    private static final String QUEUES = """
+        select distinct on (q.queue) q.queue, q.saga, a.evidence, a.ordering = 'BLOCK', a.takes_lists,
+               greatest(a.passed, 'epoch'), a.moved_at > now() - interval '1 minute',
+               exists (select from {schema}.service_running() r where q.queue = any(r.queues))
+                   and not exists (select from {schema}.subscription_pause p where p.queue = q.queue)
+          from {schema}.service_queue q left join {schema}.archive_queue a using (queue)
+         where q.is_lasting order by q.queue""";
+
+    private static final String BINDINGS = """
+        select type, exchange, routing_key, %s,
+               case when exists (select from {schema}.service_link l where l.queue = b.queue and l.type = b.type)
+                    then 'epoch' else greatest(recorded_at, 'epoch') end
+          from {schema}.service_binding b where queue = ?""".formatted(Periods.sql("expected"));
+
+    /**
+     * One statement, because a message moves from unhandled to the inbox. A queue shares the inbox with those whose
+     * work it continues. An unreadable message has its id only in its properties.
+     */
+    private static final String LOOK_UP = """
+        with recursive own (queue) as (select ?::text),
+        family (queue, type) as (
+            select queue, null::text from own
+            union
+            select case when l.queue = f.queue then l.former else l.queue end, l.type
+              from family f join {schema}.service_link l on f.queue in (l.queue, l.former) and l.type = coalesce(f.type, l.type)),
+        unreadable (states) as materialized (
+            select jsonb_object_agg(coalesce(properties ->> 'messageId', ''), state)
+              from {schema}.unhandled where queue = (table own) and source is null)
+        select coalesce(
+                   (select 'HANDLED' from {schema}.inbox i
+                     where i.consumer = (table own) and i.source = k.source and i.id = k.id and i.time = k.time limit 1),
+                   (select coalesce(case when {schema}.inbox_knows(f.queue, k.source, k.id) then 'HANDLED' end,
+                                    (select u.state from {schema}.unhandled u
+                                      where u.queue = f.queue and u.source = k.source and u.message_id = k.id))
+                      from family f where coalesce(f.type, '') in ('', k.type) order by 1 limit 1),
+                   (table unreadable) ->> k.id,
+                   case when k.time < (select forgotten_before from {schema}.inbox_horizon) then 'FORGOTTEN' end,
+                   'ABSENT')
+          from unnest(?::text[], ?::text[], ?::timestamptz[], ?::text[]) with ordinality k (source, id, time, type, number)
+         order by k.number""";
+
+    private final Service service;
+    private final State state;
+    private final List<Binding> bindings;
+    private final Periods stable;
+    private final Map<Archived.Address, List<Binding>> routes = new HashMap<>();
+
+    /**
+     * @param evidence null if the service does not have the archive's setting
+     * @param isOrdered whether a stored message holds up the later ones of its subject
+     * @param passed the queue holds no message from before this time
+     * @param isAdvancing whether that time has risen lately
+     */
+    record State(
+            String queue,
+            @Nullable String saga,
+            @Nullable Evidence evidence,
+            boolean isOrdered,
+            boolean takesLists,
+            Instant passed,
+            boolean isAdvancing,
+            boolean isRunning) {}
+
+    record Binding(String type, String exchange, KeyPattern key, Periods expected, Instant recordedAt) {}
+
+    private Subscriber(Service service, State state, Periods stable) throws SQLException {
+        this.service = service;
+        this.state = state;
+        this.stable = stable;
+        this.bindings = service.query(
+                BINDINGS,
+                row -> new Binding(
+                        row.getString(1),
+                        row.getString(2),
+                        new KeyPattern(row.getString(3)),
+                        Periods.read(row, 4),
+                        Archive.timeIn(row, 5)),
+                state.queue());
+    }
+
+    /** @param stable the times in which the service had stable ids */
+    static List<Subscriber> allOf(Service service, Periods stable) throws SQLException {
+        var all = new ArrayList<Subscriber>();
+        for (var state : service.query(QUEUES, Subscriber::read)) all.add(new Subscriber(service, state, stable));
+        return all;
+    }
+
+    private static State read(ResultSet row) throws SQLException {
+        var evidence = row.getString(3);
+        return new State(
+                row.getString(1),
+                row.getString(2),
+                evidence == null ? null : Evidence.valueOf(evidence),
+                row.getBoolean(4),
+                row.getBoolean(5),
+                Archive.timeIn(row, 6),
+                row.getBoolean(7),
+                row.getBoolean(8));
+    }
+
+    Service service() {
+        return service;
+    }
+
+    String queue() {
+        return state.queue();
+    }
+
+    State state() {
+        return state;
+    }
+
+    List<Binding> bindings() {
+        return bindings;
+    }
+
+    boolean isRunningNow() throws SQLException {
+        return service.query(QUEUES, Subscriber::read).stream()
+                .anyMatch(each -> each.queue().equals(queue()) && each.isRunning());
+    }
+
+    boolean gets(Archived.Address address) {
+        return !bindingsOf(address).isEmpty();
+    }
+
+    private List<Binding> bindingsOf(Archived.Address address) {
+        if (address.exchange().isEmpty()) return address.routingKey().equals(queue()) ? bindings : List.of();
+        if (routes.size() > MOST_ADDRESSES) routes.clear();
+        return routes.computeIfAbsent(
+                address,
+                any -> bindings.stream()
+                        .filter(each -> each.exchange().equals(address.exchange())
+                                && each.key().matches(address.routingKey()))
+                        .toList());
+    }
+
+    /** Returns whether the message can no longer come from the broker. */
+    boolean hasPassed(Archived message) {
+        return message.sentAt().plus(MARGIN).isBefore(state.passed());
+    }
+
+    /** Returns whether a handler may have published random ids for the message. */
+    boolean hadRandomIds(Archived message) {
+        return !stable.contain(message.sentAt()) && !isBefore(bindingsOf(message.address()), message);
+    }
+
+    private static boolean isBefore(List<Binding> some, Archived message) {
+        return some.stream().allMatch(each -> message.sentAt().isBefore(each.recordedAt()));
+    }
+
+    /** Returns a fate for each of these messages, which the queue {@linkplain #gets gets}. */
+    List<Fate> fatesOf(List<Archived> messages) throws SQLException {
+        if (messages.isEmpty()) return List.of();
+        var found = ByIndex.read(
+                service,
+                bound -> bound.query(
+                        LOOK_UP,
+                        row -> row.getString(1),
+                        queue(),
+                        texts(messages, Archived::source),
+                        texts(messages, Archived::id),
+                        texts(messages, each -> SqlArrays.time(each.time())),
+                        texts(messages, each -> each.address().type())));
+        var fates = new ArrayList<Fate>(messages.size());
+        for (var each : found)
+            fates.add(
+                    switch (each) {
+                        case "HANDLED" -> Fate.HANDLED;
+                        case "DEAD" -> Fate.PARKED;
+                        case "DISCARDED" -> Fate.DISCARDED;
+                        case "RETRY", "BEHIND" -> Fate.STORED;
+                        default -> withoutTrace(messages.get(fates.size()), each.equals("FORGOTTEN"));
+                    });
+        return fates;
+    }
+
+    static String[] texts(List<Archived> messages, Function<Archived, Object> column) {
+        return messages.stream().map(column).map(Object::toString).toArray(String[]::new);
+    }
+
+    private Fate withoutTrace(Archived message, boolean isForgotten) {
+        var own = bindingsOf(message.address());
+        boolean isExpected = own.stream().anyMatch(each -> each.expected().contain(message.createdAt()));
+        if (isBefore(own, message)
+                && (!isExpected || message.address().isCommand())
+                && (!isForgotten || isBefore(bindings, message))) return Fate.BEFORE_BINDING;
+        if (!message.isPromised()) return Fate.DISCARDED;
+        if (state.evidence() == Evidence.NONE) return Fate.NO_INBOX;
+        if (isForgotten) return Fate.FORGOTTEN;
+        if (!isExpected || (state.evidence() == Evidence.RECEIPTS && hadRandomIds(message))) return Fate.UNWATCHED;
+        if (hasPassed(message)) return Fate.MISSING;
+        return state.isRunning() && state.isAdvancing() ? Fate.ON_BROKER : Fate.UNREAD;
+    }
+}
