@@ -24,11 +24,11 @@
       @template.ui.table(label = "Messages by queue", head = @`
         <th scope="col">Queue</th>
         @for(var column : Fate.Column.values())<th scope="col" class="number">${column.title()}</th>@endfor
-        @if(view.mayOperate())<td></td>@endif
+        @if(view.mayOperate())<th scope="col"><span class="unseen">Actions</span></th>@endif
       `, content = @`
         @for(var each : report.queues())@template.audit.row(view = view, count = each)@endfor
       `)
-      <p class="muted">Archives: @for(var each : report.archives().entrySet())${view.nameOf(each.getKey())} since @template.ui.time(view = view, at = each.getValue(), exact = true). @endfor</p>
+      <p class="muted">The archives begin: @for(var each : report.archives().entrySet())${view.nameOf(each.getKey())} @template.ui.time(view = view, at = each.getValue()). @endfor</p>
     @endif
     @for(var each : report.queues())
       @template.audit.messages(view = view, title = "Missing in " + each.queue(), hint = "A repair brings them back.", messages = each.missing(), count = each.of(Fate.Column.MISSING))

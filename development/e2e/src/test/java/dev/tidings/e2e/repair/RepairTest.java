@@ -1,6 +1,7 @@
 package dev.tidings.e2e.repair;
 
 import static dev.tidings.e2e.repair.Company.noting;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -117,7 +119,9 @@ class RepairTest {
         int placed = 30;
         for (; repair.isAlive(); placed += 10) shop.place(placed, placed + 10);
 
-        assertThat(repair.exitValue()).isZero();
+        assertThat(repair.exitValue())
+                .as(new String(repair.getInputStream().readAllBytes(), UTF_8))
+                .isZero();
         mails.awaitEachOnce(placed);
         assertThat(operator.run("audit").exitCode()).isZero();
         assertThat(mails.count("archive_queue where missing = '{\"urn:test:shop\": 0}'"))
@@ -202,6 +206,33 @@ class RepairTest {
         shop.place(0, 5);
 
         assertThatThrownBy(() -> company.repair(QUEUE)).hasMessageContaining("had no stable ids");
+    }
+
+    @EventType("line.counted")
+    record Counted(int number) {}
+
+    @Test
+    void messages_without_a_subject_keep_the_order_of_their_transaction() throws Exception {
+        var mails = withPurged(
+                Subscription.of(QUEUE)
+                        .ordered()
+                        .on(
+                                Counted.class,
+                                (message, tx) -> Company.note(tx, message.data().number())),
+                0);
+        shop.deploy(builder -> builder.archive(Company.WEEK).types(Counted.class));
+        shop.tidings()
+                .inTransaction(tx -> tx.publishAll(
+                        IntStream.range(0, 20).mapToObj(Counted::new).toList()));
+        await().until(() -> shop.count("archive") == 20);
+        company.purge(QUEUE);
+
+        company.repair(QUEUE);
+
+        assertThat(mails.count("unhandled where state = 'BEHIND'")).isEqualTo(19);
+        mails.start();
+        mails.awaitEachOnce(20);
+        assertThat(mails.effects()).isSorted();
     }
 
     @EventType("customer.named")

@@ -1,6 +1,5 @@
 package dev.tidings.operations.archive;
 
-import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
@@ -124,7 +123,7 @@ public final class Archive {
                 row.getString(10),
                 row.getString(11),
                 timeIn(row, 12),
-                OrderKey.realSubject(row.getString(13)),
+                row.getString(13),
                 row.getInt(14));
     }
 

@@ -1,5 +1,6 @@
 package dev.tidings.operations.archive;
 
+import dev.tidings.internal.text.OrderKey;
 import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message in an archive, without its body.
  *
+ * @param storedSubject the subject, or an {@link OrderKey}
  * @param bytes the size of the body; negative if it is not kept
  */
 record Archived(
@@ -18,7 +20,7 @@ record Archived(
         String source,
         String id,
         Instant time,
-        @Nullable String subject,
+        @Nullable String storedSubject,
         int bytes) {
 
     /** The place in the order of publishing. */
@@ -39,6 +41,11 @@ record Archived(
 
     /** @param isCommand true for a command and a reply */
     record Address(String exchange, String routingKey, String type, boolean isCommand) {}
+
+    @Nullable
+    String subject() {
+        return OrderKey.realSubject(storedSubject);
+    }
 
     Instant createdAt() {
         return key.createdAt();

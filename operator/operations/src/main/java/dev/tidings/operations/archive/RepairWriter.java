@@ -1,5 +1,8 @@
 package dev.tidings.operations.archive;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
@@ -36,7 +39,7 @@ final class RepairWriter {
 
     /** Repairs of a queue take turns, because each locks many subjects. One that freezes loses its turn. */
     private static final String TAKE_TURN = """
-        select set_config('idle_in_transaction_session_timeout', '5s', true),
+        select set_config('idle_in_transaction_session_timeout', '30s', true),
                pg_advisory_xact_lock(hashtext('tidings repair {schema}'), hashtext(?))""";
 
     private static final String LOCK_SUBJECTS =
@@ -171,8 +174,11 @@ final class RepairWriter {
      * apart in time at first. The commands and replies of a saga have its correlation id.
      */
     private @Nullable String lineOf(Archived archived, OutgoingMessage message) {
-        return archived.address().isCommand() && !subscriber.state().isOrdered()
-                ? message.properties().correlationId()
+        if (subscriber.state().isOrdered())
+            return requireNonNullElse(archived.storedSubject(), OrderKey.asSubject(archived.id()));
+        var correlation = message.properties().correlationId();
+        return archived.address().isCommand() && correlation != null
+                ? OrderKey.asSubject(correlation)
                 : archived.subject();
     }
 

@@ -3,6 +3,7 @@ package dev.tidings.operations.failed;
 import dev.tidings.MessageProperties;
 import dev.tidings.deadletter.DeadLetter;
 import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.text.OrderKey;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
@@ -39,7 +40,8 @@ public final class EditedIdentity {
         var after = attributes(edited, properties);
         if (before.containsKey("specversion") && id.equals(before.get("id"))) {
             for (var name : List.of("id", "source", "time")) require(name, before.get(name), after.get(name));
-            if (letter.blocks()) require("subject", letter.message().subject(), after.get("subject"));
+            if (letter.blocks() && OrderKey.in(letter.message().subject()) == null)
+                require("subject", letter.message().subject(), after.get("subject"));
         } else if (SOURCE_OF_PLAIN_ENVELOPE.matcher(source).matches()) {
             require("id", id, after.containsKey("id") ? after.get("id") : properties.messageId());
             require("timestamp", before.get("timestamp"), after.get("timestamp"));

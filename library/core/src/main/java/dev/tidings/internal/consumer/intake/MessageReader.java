@@ -5,6 +5,7 @@ import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
@@ -180,8 +181,9 @@ public final class MessageReader {
         var key = InboxKey.of(kept.queue(), message);
         if (!isBare && kept.key() != null && !kept.key().equals(key))
             throw another("id, source or time", inWords(kept.key()), inWords(key));
-        // An unreadable record has waited under its key, which need not be its subject.
-        boolean isUnderKey = kept.key() == null && ForeignRecords.isOne(kept.incoming());
+        // An unreadable record, or a repaired message, has waited under a key that need not be its subject.
+        boolean isUnderKey =
+                (kept.key() == null && ForeignRecords.isOne(kept.incoming())) || OrderKey.in(kept.subject()) != null;
         if (kept.blocks() && !isUnderKey && !Objects.equals(kept.subject(), message.subject()))
             throw another("subject", kept.subject(), message.subject());
     }
