@@ -32,7 +32,7 @@
     @endif
     @for(var each : report.queues())
       @template.audit.messages(view = view, title = "Missing in " + each.queue(), hint = "A repair brings them back.", messages = each.missing(), count = each.of(Fate.Column.MISSING))
-      @template.audit.messages(view = view, title = "Lost by their publisher, but received by " + each.queue(), hint = "Repair and start the restored publisher first. Correct the changes that stay lost by hand.", messages = each.lost(), count = each.lostCount())
+      @template.audit.messages(view = view, title = "Lost by their publisher, but received by " + each.queue(), hint = "If the restored publisher has queues, repair and start it first. Correct the changes that stay lost by hand.", messages = each.lost(), count = each.lostCount())
     @endfor
   @endif
 `)

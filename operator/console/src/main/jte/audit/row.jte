@@ -6,7 +6,7 @@
   <th scope="row">
     <a href="${view.link("flow/queue", "service", count.service(), "queue", count.queue())}">${count.queue()}</a>
     <span class="sub">${view.nameOf(count.service())}</span>
-    @for(var doubt : count.doubts())<span class="sub">${doubt}</span>@endfor
+    @for(var doubt : count.remarks())<span class="sub">${doubt}</span>@endfor
   </th>
   @for(var column : Fate.Column.values())
     !{long number = count.of(column);}

@@ -528,8 +528,8 @@ public final class Tidings implements AutoCloseable {
          * messages. This covers handlers, participants, local steps and projections. Ids stay random in broadcasts, in
          * lists, with {@link Subscription#atLeastOnce()}, and in a transaction that the handler begins or joins itself.
          *
-         * <p>The stable id of a scheduled message, of a message from a saga's step, and of all that they cause is no
-         * UUIDv7. The {@linkplain #retention retention} keeps the key and the answers of a saga that begins with such an
+         * <p>The stable id of a scheduled message, of a message from a projection or a saga's step, and of all that
+         * they cause is no UUIDv7. The {@linkplain #retention retention} keeps the key and the answers of a saga that begins with such an
          * id. Lists sort a saga by the time in its start event's id, and as the oldest if there is none.
          *
          * <p>{@link Tidings#publisher()} archives a moment after the confirm, so a crash can leave its last messages out.

@@ -67,6 +67,8 @@ create table archive_queue (
     -- The earliest time in archive_instance, and when it last rose.
     passed           timestamptz not null default '-infinity',
     moved_at         timestamptz not null default now(),
+    -- Before this time, the evidence was NONE.
+    proves_since     timestamptz not null default '-infinity',
     -- A repair holds the timers of the queue's saga, so that no timeout overtakes a repaired reply.
     holds_saga       text,
     holds_saga_until timestamptz,
@@ -137,7 +139,9 @@ begin
     insert into archive_queue as a (queue, evidence, ordering, takes_lists)
     select queue, evidence, ordering, takes_lists from jsonb_populate_recordset(null::archive_queue, queues)
         on conflict (queue) do update
-       set evidence = excluded.evidence, ordering = excluded.ordering, takes_lists = excluded.takes_lists
+       set evidence = excluded.evidence, ordering = excluded.ordering, takes_lists = excluded.takes_lists,
+           -- An instance with the earlier code may run until its next report is due.
+           proves_since = case when a.evidence = 'NONE' then now() + interval '10 seconds' else a.proves_since end
      where (a.evidence, a.ordering, a.takes_lists) <> (excluded.evidence, excluded.ordering, excluded.takes_lists);
 
     update service_binding b
@@ -163,6 +167,7 @@ create function archive_upkeep() returns int
 declare
     cutoff constant timestamptz := (select date_trunc('hour', now() - retention, 'UTC') from archive_state);
     deleted int;
+    dead record;
 begin
     if cutoff is null then
         return null;
@@ -172,6 +177,21 @@ begin
      where ctid = any(array(select ctid from archive where created_at < cutoff and sent_at < cutoff
                              order by created_at limit 1000 for update skip locked));
     get diagnostics deleted = row_count;
+
+    -- On a queue without order, repaired messages take turns, but wait for no dead letter.
+    for dead in
+        select u.id, u.queue, u.subject
+          from archive_queue a join unhandled u on u.queue = a.queue and u.blocks and u.state = 'DEAD'
+         where a.ordering <> 'BLOCK'
+           and exists (select from unhandled n
+                        where n.queue = u.queue and n.subject = u.subject and n.state = 'BEHIND' and n.reason = 'repaired')
+         limit 500
+    loop
+        if try_lock_subject(dead.queue, dead.subject) then
+            update unhandled set blocks = false where id = dead.id and state = 'DEAD';
+            perform unhandled_next(dead.queue, dead.subject, 0);
+        end if;
+    end loop;
 
     perform pg_advisory_xact_lock(hashtext('tidings service'), hashtext(current_schema()));
     -- The last seconds are for the answers to repeated commands.

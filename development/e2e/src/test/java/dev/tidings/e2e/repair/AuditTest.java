@@ -11,8 +11,10 @@ import dev.tidings.Subscription;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.repair.Company.Office;
 import dev.tidings.e2e.repair.Company.Placed;
+import dev.tidings.operations.archive.Audit;
 import dev.tidings.operations.archive.Fate.Column;
 import dev.tidings.operations.archive.QueueCount;
+import dev.tidings.operations.services.Answers;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +57,10 @@ class AuditTest {
 
         await().untilAsserted(() -> assertThat(countsOf("mails")).containsExactly(4L, 2L, 1L, 3L, 0L, 0L));
         assertThat(company.audit().isProven()).isTrue();
+        assertThat(company.audit("mails").remarks())
+                .singleElement()
+                .asString()
+                .startsWith("3 events from before the queue was bound");
     }
 
     @Test
@@ -130,5 +136,54 @@ class AuditTest {
         shop.place(6, 7);
 
         assertThat(shop.count("archive")).isEqualTo(4);
+    }
+
+    @Test
+    void a_handler_that_is_newer_than_the_backup_is_not_taken_for_a_new_subscriber() throws Exception {
+        var mails = company.open("mails", builder -> builder);
+        mails.backUp();
+        mails.deploy(builder -> builder.archive(Company.WEEK).subscribe(noting("mails")));
+        shop.place(0, 3);
+        mails.awaitEachOnce(3);
+        mails.restore();
+        shop.place(3, 4);
+        shop.execute("update archive set sent_at = sent_at - interval '10 seconds'");
+
+        mails.start();
+
+        await().untilAsserted(() -> assertThat(countsOf("mails")).containsExactly(1L, 0L, 0L, 0L, 0L, 3L));
+        assertThat(company.plan("mails", null).plan().sentences()).anyMatch(each -> each.contains("--since"));
+        company.repair("mails", Instant.EPOCH);
+        mails.awaitEachOnce(4);
+    }
+
+    @Test
+    void a_publisher_that_is_left_out_is_a_doubt_although_another_service_knows_its_types() throws Exception {
+        var mails = company.open("mails", noting("mails"));
+        company.open("bystander", builder -> builder);
+        shop.place(0, 1);
+        mails.awaitEachOnce(1);
+        var others = new Answers<>(company.services().answers().stream().skip(1).toList(), List.of());
+
+        var report = Audit.of(others, List.of(), Instant.now());
+
+        assertThat(report.queues().getFirst().doubts())
+                .singleElement()
+                .asString()
+                .contains("urn:test:shop");
+    }
+
+    @Test
+    void a_direct_publish_of_an_instance_without_the_setting_is_unknown_and_not_lost() throws Exception {
+        var mails = company.open("mails", noting("mails"));
+        try (var earlier = shop.builder().build()) {
+            earlier.start();
+            await().until(() -> shop.count("archive_state where not upper_inf(stable)") == 1);
+            earlier.publisher().publish(new Placed("direct", 0));
+            mails.awaitEachOnce(1);
+        }
+
+        await().untilAsserted(() -> assertThat(countsOf("mails")).containsExactly(0L, 0L, 0L, 0L, 0L, 1L));
+        assertThat(company.audit().lost()).isZero();
     }
 }

@@ -163,7 +163,10 @@ class RepairTest {
 
         mails.awaitEachOnceInOrder(30);
         mails.execute("delete from inbox; update inbox_horizon set forgotten_before = now()");
-        assertThat(company.audit(QUEUE).doubts()).containsExactly("30 messages: older than the inbox remembers.");
+        assertThat(company.audit(QUEUE).doubts())
+                .singleElement()
+                .asString()
+                .startsWith("30 messages: older than the inbox remembers.");
         assertThat(company.repair(QUEUE)).isZero();
         assertThatThrownBy(() -> company.repair(QUEUE, Instant.EPOCH)).hasMessageContaining("has forgotten");
     }
@@ -280,5 +283,33 @@ class RepairTest {
         assertThatThrownBy(() ->
                         shop.builder().archive(Company.WEEK, "order.plaecd").build())
                 .hasMessageContaining("order.placed");
+    }
+
+    @Test
+    void a_repair_is_refused_for_a_time_in_which_the_queue_had_no_inbox() throws Exception {
+        var mails = company.open("mails", noting(QUEUE).atLeastOnce());
+        shop.place(0, 3);
+        mails.awaitEachOnce(3);
+        mails.deploy(builder -> builder.archive(Company.WEEK).subscribe(noting(QUEUE)));
+
+        assertThatThrownBy(() -> company.repair(QUEUE, Instant.EPOCH)).hasMessageContaining("had no stable ids");
+    }
+
+    @Test
+    void repaired_messages_need_the_setting_and_wait_for_no_dead_letter_on_a_queue_without_order() throws Exception {
+        var picky = Subscription.of(QUEUE)
+                .deadLetterOn(IllegalArgumentException.class)
+                .on(Placed.class, (message, tx) -> {
+                    if (message.data().number() == 0) throw new IllegalArgumentException("wrong");
+                    Company.note(tx, message.data().number() - 1);
+                });
+        var mails = withPurged(picky, 11);
+        company.repair(QUEUE);
+
+        assertThatThrownBy(() -> mails.deploy(builder -> builder.subscribe(picky)))
+                .hasMessageContaining("Set tidings.store.archive");
+        mails.deploy(builder -> builder.archive(Company.WEEK).subscribe(picky));
+
+        mails.awaitEachOnce(10);
     }
 }

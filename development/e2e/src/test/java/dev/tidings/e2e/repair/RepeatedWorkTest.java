@@ -265,4 +265,18 @@ class RepeatedWorkTest {
 
         books.awaitEachOnce(1);
     }
+
+    @Test
+    void a_second_start_with_the_same_key_does_not_overtake_the_repaired_one() throws Exception {
+        var cards = company.open("cards", charging());
+        var orders = company.open("orders", builder -> builder.saga(saga()));
+        loseTwenty(orders);
+        company.repair("saga.order");
+        shop.place(0, 20);
+
+        orders.start();
+
+        awaitRepeated(orders);
+        cards.awaitEachOnce(40);
+    }
 }

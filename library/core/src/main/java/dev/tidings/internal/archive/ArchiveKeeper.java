@@ -1,10 +1,13 @@
 package dev.tidings.internal.archive;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.text.LogText;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +52,24 @@ public final class ArchiveKeeper implements Chore {
             report();
         } catch (UnavailableException e) { // other parts log the outage
             log.debug("archive not turned on yet: {}", e.getMessage());
+        }
+    }
+
+    /** Refuses a start without the setting while repaired messages wait, because their handlers would use new ids. */
+    public void requireStableIds() {
+        var repaired = settings == null ? records.queuesInRepair() : Set.<String>of();
+        if (!repaired.isEmpty())
+            throw new ConfigurationException(
+                    "A repair has stored messages for " + LogText.of(repaired.toString())
+                            + ". Without stable ids, the next services would get their follow-up messages twice. Set tidings.store.archive, or call archive(…) on the builder.");
+    }
+
+    /** Returns whether a queue may still have repaired messages to handle. */
+    public boolean isInRepair(String queue) {
+        try {
+            return records.queuesInRepair().contains(queue);
+        } catch (UnavailableException e) {
+            return true;
         }
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The store's archive. Each call is a transaction of its own. Thread-safe. */
@@ -28,6 +29,9 @@ public interface ArchiveRecords {
 
     /** Deletes some old messages, and returns their number. Empty if the archive is off and has none. */
     OptionalInt upkeep();
+
+    /** Returns the queues with repaired messages that wait for their first attempt, or are in it. */
+    Set<String> queuesInRepair();
 
     /** Adds messages that have bypassed the outbox. A repeated call adds none twice. */
     void add(List<Direct> messages);

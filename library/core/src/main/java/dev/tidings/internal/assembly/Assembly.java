@@ -155,11 +155,15 @@ public final class Assembly {
                         ageBudgets));
         this.lookout = housekeeping.lookout();
         var archive = housekeeping.keep(archiving, name);
+        if (archive != null && settings.archive() != null) consumers.letSagasAwait(archive::isInRepair);
         var topology = consumers.topology().and(exchangesOf(types));
         var contact = new FirstContact(settings, environment);
 
         var parts = new ArrayList<Part>();
         if (store != null) parts.add(Part.startedBy(() -> contact.verify(store, format)));
+        parts.add(Part.startedBy(() -> {
+            if (archive != null && contact.isDatabaseUp()) archive.requireStableIds();
+        }));
         var archiveReport = Part.startedBy(() -> {
             if (archive != null && contact.isDatabaseUp()) archive.start();
         });

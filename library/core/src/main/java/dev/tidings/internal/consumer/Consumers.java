@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -244,6 +245,14 @@ public final class Consumers {
 
     public List<ConsumerState> states() {
         return consumers.stream().map(QueueConsumer::state).toList();
+    }
+
+    /**
+     * Lets a saga's queue handle its repaired messages before it fetches. A later start with the same key would otherwise
+     * begin the saga again, under another id. Call it before the start.
+     */
+    public void letSagasAwait(Predicate<String> isInRepair) {
+        consumers.forEach(each -> each.awaitRepairs(isInRepair));
     }
 
     public void addChoresTo(Housekeeper housekeeper) {

@@ -16,6 +16,7 @@ import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -48,6 +49,7 @@ final class Fetching {
     private final Environment environment;
     private final BackgroundTask task;
     private final ReentrantLock lock = new ReentrantLock(); // guards the fields below that are not volatile
+    private volatile BooleanSupplier mustWait = () -> false;
     private volatile boolean isDatabaseSilent;
     private boolean awaitsDatabase;
     private final HandOver handOver;
@@ -76,6 +78,11 @@ final class Fetching {
                 : new SingleHandOver(subscription, canPostpone(), holders);
         this.stoppedAt = environment.nanoTime();
         gates.breaker().onChange(task::wake);
+    }
+
+    /** Adds a condition that delays each begin of a consumption, and ends none. */
+    void waitWhile(BooleanSupplier condition) {
+        mustWait = condition;
     }
 
     Inlet inlet() {
@@ -118,7 +125,7 @@ final class Fetching {
             var obstacles = new Obstacles(gates.pause().isPaused(), breaker, awaitsDatabase);
             giveWayTo(obstacles);
             if (handOver.phase() == Phase.IDLE && !obstacles.any()) {
-                if (!hasRoom() || (breaker == State.HALF_OPEN && hasProbe())) return SOON;
+                if (!hasRoom() || (breaker == State.HALF_OPEN && hasProbe()) || mustWait.getAsBoolean()) return SOON;
                 consume();
             }
             if (handOver.phase() == Phase.RECALLING) return SOON;

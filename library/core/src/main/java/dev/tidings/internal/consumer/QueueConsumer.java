@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -149,6 +150,10 @@ final class QueueConsumer {
         } finally {
             lifecycle.unlock();
         }
+    }
+
+    void awaitRepairs(Predicate<String> isInRepair) {
+        if (subscription.isOfSaga() && !subscription.isOnce()) fetching.waitWhile(() -> isInRepair.test(queue()));
     }
 
     Inlet inlet() {

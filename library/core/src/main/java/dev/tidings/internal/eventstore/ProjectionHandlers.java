@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class ProjectionHandlers {
 
     private final Map<String, EventHandler<?>> handlers = new HashMap<>();
-    private final String reader;
+    private final String name;
     private final EventCodec codec;
     private final Interception interception;
 
     ProjectionHandlers(Projection projection, EventCodec codec) {
-        this.reader = "projection " + projection.name();
+        this.name = projection.name();
         this.codec = codec;
         this.interception = codec.interception();
         projection.handlers().forEach((type, handler) -> {
@@ -78,7 +78,7 @@ final class ProjectionHandlers {
             UnitOfWork.Batch batch, EventRecord stored, StoredEvent<?> event, Preparation preparation)
             throws Exception {
         return batch.part(correlationOf(event.message()), tx -> {
-            OwnedTransaction.deriveIds(tx, StableIds.Origin.ofMessage(reader, event.message()));
+            OwnedTransaction.deriveIds(tx, StableIds.Origin.ofEvent(name, event.message()));
             preparation.in(tx);
             handlerOf(stored).on(event(event), tx);
             return event;

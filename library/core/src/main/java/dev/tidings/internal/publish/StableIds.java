@@ -56,6 +56,12 @@ public final class StableIds {
                     message.id(), List.of("message", reader, message.source().toString()), false);
         }
 
+        /** A new projection reads events of any age. */
+        public static Origin ofEvent(String projection, Message<?> event) {
+            return new Origin(
+                    event.id(), ofMessage("projection " + projection, event).names(), true);
+        }
+
         /** Names neither command nor reply, because another attempt may lead to the step the second time. */
         public static Origin ofStep(String saga, String step, String phase) {
             return new Origin(saga, List.of("step", step, phase), true);

@@ -90,7 +90,7 @@ public final class AuditCommand implements Callable<Integer> {
                     .toArray());
         if (!report.queues().isEmpty()) print(System.lineSeparator() + table + System.lineSeparator());
         for (var each : report.queues()) {
-            for (var doubt : each.doubts()) print(Printable.of(each.queue() + ": " + doubt));
+            for (var doubt : each.remarks()) print(Printable.of(each.queue() + ": " + doubt));
             name("Missing in " + each.queue(), each.missing(), each.of(Fate.Column.MISSING));
             name("Lost by their publisher, but received by " + each.queue(), each.lost(), each.lostCount());
         }
@@ -102,7 +102,8 @@ public final class AuditCommand implements Callable<Integer> {
         if (!damaged.isEmpty())
             print(Printable.of("→ See what a repair would do: " + Tool.COMMAND + " repair " + damaged));
         if (report.lost() > 0)
-            print("→ Repair and start the restored publisher first. Correct the changes that stay lost by hand.");
+            print(
+                    "→ If the restored publisher has queues, repair and start it first. Correct the changes that stay lost by hand.");
     }
 
     private void name(String heading, List<QueueCount.Named> messages, long count) {

@@ -49,7 +49,8 @@ final class PauseSubscription implements Callable<Integer> {
         }
         store.print("Paused: " + queue + ".");
         if (!subscriptions.isKnown(queue))
-            store.complain("No service has consumed it yet with schema " + service.name() + ". Is the name right?");
+            store.complain("No service has consumed it yet with schema " + service.name()
+                    + ". Is the name right? Is TIDINGS_DATABASE_URL the subscriber's database?");
         return Exit.DONE;
     }
 }

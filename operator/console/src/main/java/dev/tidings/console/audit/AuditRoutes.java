@@ -28,7 +28,7 @@ public final class AuditRoutes {
         {"running": false, "at": "2026-01-31T12:00:00Z", "proven": false, "verdict": "1 message is missing.",
          "archives": [{"service": "orders", "since": "2026-01-24T12:00:00Z"}],
          "queues": [{"service": "mails", "queue": "mails.queue", "handled": 90, "parked": 0, "discarded": 0, "underWay": 2,
-                     "missing": 1, "unknown": 0, "lostByPublisher": 1, "doubts": [],
+                     "missing": 1, "unknown": 0, "lostByPublisher": 1, "beforeBinding": 0, "doubts": [],
                      "missingMessages": %s, "lostMessages": %s}],
          "outages": []}""".formatted(MESSAGE, MESSAGE);
 

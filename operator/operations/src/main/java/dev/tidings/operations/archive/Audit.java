@@ -38,7 +38,7 @@ public final class Audit {
     private final Instant from;
     private final Map<Subscriber, QueueCount> counts = new LinkedHashMap<>();
 
-    private Audit(Landscape landscape, List<String> queues, @Nullable Instant since) {
+    private Audit(Landscape landscape, List<String> queues, @Nullable Instant since) throws SQLException {
         this.landscape = landscape;
         this.from = since == null ? Instant.EPOCH : since;
         for (var each : landscape.subscribers())
@@ -68,6 +68,9 @@ public final class Audit {
             countOutbox(archive);
         }
         for (var archive : landscape.archives()) count(archive);
+        counts.forEach((subscriber, count) -> {
+            if (subscriber.wasBoundEarlier()) count.doubtEarlierEvents();
+        });
         var reverse = new LostChanges(landscape.archives(), Collections.min(starts.values()));
         for (var each : counts.entrySet()) reverse.count(each.getKey(), each.getValue());
         return new AuditReport(began, starts, List.copyOf(counts.values()), outages);

@@ -16,7 +16,9 @@ public enum Fate {
     UNREAD(
             Column.UNKNOWN,
             "on the broker or lost; the queue is paused, stopped, or read by a consumer without the archive's setting"),
-    FORGOTTEN(Column.UNKNOWN, "older than the inbox remembers"),
+    FORGOTTEN(
+            Column.UNKNOWN,
+            "older than the inbox remembers. Audit with --since, or raise tidings.store.inbox-retention"),
     UNWATCHED(
             Column.UNKNOWN,
             "sent while the subscriber did not have the archive's setting, or while the queue was being bound or renamed"),
@@ -24,6 +26,9 @@ public enum Fate {
     NO_ARCHIVE(
             Column.UNKNOWN,
             "handled, but from a publisher or a time without an archive here, so others may be missing"),
+    UNRECORDED(
+            Column.UNKNOWN,
+            "the queue was bound earlier than its database says, as after a restore from before that deployment. Repair it with --since and the time of the deployment"),
     /** The queue did not exist yet, or had no binding for it. No column counts it. */
     BEFORE_BINDING(null, "");
 

@@ -57,7 +57,7 @@ final class Landscape {
     }
 
     /** Says which messages for a queue no archive can have. */
-    List<String> gapsOf(Subscriber subscriber, @Nullable Instant since) {
+    List<String> gapsOf(Subscriber subscriber, @Nullable Instant since) throws SQLException {
         var gaps = new TreeSet<String>();
         var foreign = new TreeSet<String>();
         for (var binding : subscriber.bindings()) {
@@ -66,10 +66,18 @@ final class Landscape {
                     .toList();
             if (feeding.isEmpty())
                 foreign.add(binding.type().isEmpty() ? binding.key().pattern() : binding.type());
-            for (var each : feeding) gapOf(each, since).ifPresent(gaps::add);
+            boolean isAnyObserved = feeding.stream().anyMatch(Publication::isObserved);
+            for (var each : feeding)
+                if (each.isObserved() || !isAnyObserved) gapOf(each, since).ifPresent(gaps::add);
         }
+        // A service that only knows a type looks like its publisher.
+        if (gaps.isEmpty() && foreign.isEmpty())
+            for (var source : subscriber.sources())
+                if (archives.stream().noneMatch(each -> each.sources().contains(source)))
+                    foreign.add("the messages of " + source);
         if (!foreign.isEmpty())
-            gaps.add("No archive here has " + String.join(", ", foreign) + ". Is the publisher's database named?");
+            gaps.add("No archive here has " + String.join(", ", foreign)
+                    + ". Is the publisher's database named, and may this role read it?");
         return List.copyOf(gaps);
     }
 

@@ -80,10 +80,12 @@ record LostChanges(List<Archive> archives, Instant from) {
             var unknown = archive.unknown(due.stream().map(Entry::id).toList());
             absent = due.stream().filter(each -> unknown.contains(each.id())).toList();
         }
+        // An instance without the setting does not archive the messages that bypass its outbox.
         for (var entry : absent) {
             if (publishers.isEmpty()
-                    || !publishers.stream().allMatch(each -> each.archived().span(entry.time(), entry.cameAt())))
-                count.add(Fate.NO_ARCHIVE, 1);
+                    || !publishers.stream()
+                            .allMatch(each -> each.archived().span(entry.time(), entry.cameAt())
+                                    && each.stable().contain(entry.time()))) count.add(Fate.NO_ARCHIVE, 1);
             else count.addLost(count.lostCount() < QueueCount.MOST_NAMED ? named(subscriber, entry) : null);
         }
     }

@@ -45,6 +45,7 @@ public final class QueueCount {
     }
 
     void add(Fate fate, Archived message) {
+        if (fate == Fate.BEFORE_BINDING && message.address().isCommand()) return;
         add(fate, 1);
         if (fate == Fate.MISSING && missing.size() < MOST_NAMED)
             missing.add(new Named(
@@ -53,6 +54,11 @@ public final class QueueCount {
                     message.time(),
                     message.address().type(),
                     message.subject()));
+    }
+
+    void doubtEarlierEvents() {
+        var earlier = counts.remove(Fate.BEFORE_BINDING);
+        if (earlier != null) add(Fate.UNRECORDED, earlier);
     }
 
     /** @param named null if enough have their names */
@@ -103,12 +109,23 @@ public final class QueueCount {
         return all;
     }
 
+    /** Returns the doubts, and a sentence about the events that are not counted. */
+    public List<String> remarks() {
+        var all = new ArrayList<>(doubts());
+        var earlier = counts.get(Fate.BEFORE_BINDING);
+        if (earlier != null)
+            all.add(
+                    Sentences.count(earlier, "event")
+                            + " from before the queue was bound: not counted. If it had its handler before a restore, repair it with --since.");
+        return all;
+    }
+
     ObjectNode json() {
         var json = JsonNodeFactory.instance.objectNode().put("service", service).put("queue", queue);
         for (var column : Fate.Column.values())
             json.put(
                     column == Fate.Column.UNDER_WAY ? "underWay" : column.name().toLowerCase(Locale.ROOT), of(column));
-        json.put("lostByPublisher", lostCount);
+        json.put("lostByPublisher", lostCount).put("beforeBinding", counts.getOrDefault(Fate.BEFORE_BINDING, 0L));
         doubts().forEach(json.putArray("doubts")::add);
         addAll(json.putArray("missingMessages"), missing);
         addAll(json.putArray("lostMessages"), lost);

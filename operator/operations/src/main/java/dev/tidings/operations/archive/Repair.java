@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +33,13 @@ public final class Repair {
           from {schema}.subscription_pause p
          where p.queue = ? and exists (select from {schema}.service_running() r where p.queue = any(r.queues))""";
 
+    private static final String MAY_WRITE = """
+        select where has_table_privilege('{schema}.unhandled', 'insert') and current_setting('transaction_read_only') = 'off'""";
+
     private final Landscape landscape;
     private final Subscriber subscriber;
     private final @Nullable Instant since;
+    private final List<String> gaps;
     private final Map<Choice, Long> counts = new EnumMap<>(Choice.class);
 
     /** For subjects with a message to give: the last later one that has reached the subscriber. */
@@ -56,7 +61,8 @@ public final class Repair {
         void to(Archived message, @Nullable Choice choice) throws SQLException;
     }
 
-    private Repair(Landscape landscape, Subscriber subscriber, @Nullable Instant since) {
+    private Repair(Landscape landscape, Subscriber subscriber, @Nullable Instant since) throws SQLException {
+        this.gaps = landscape.gapsOf(subscriber, since);
         this.landscape = landscape;
         this.subscriber = subscriber;
         this.since = since;
@@ -106,7 +112,7 @@ public final class Repair {
     }
 
     public RepairPlan plan() {
-        return RepairPlan.of(subscriber, counts, overtakers.size(), landscape.gapsOf(subscriber, since));
+        return RepairPlan.of(subscriber, counts, overtakers.size(), gaps);
     }
 
     private void survey() throws SQLException {
@@ -131,7 +137,7 @@ public final class Repair {
         if (last == null) return;
         var next = last.truncatedTo(ChronoUnit.MILLIS).plusMillis(1);
         throw new RepairRefusal("For times before " + next + ", the service of " + subscriber.queue() + " " + why
-                + ". Correct that data by hand, and repair the rest with --since " + next + ".");
+                + ". Correct that data by hand, and repair any later messages with --since " + next + ".");
     }
 
     private boolean isOrdered(Archived message) {
@@ -151,7 +157,7 @@ public final class Repair {
             for (var message : own) {
                 var fate = fates.next();
                 if (fate == Fate.BEFORE_BINDING
-                        && (!isChosen(message) || message.address().isCommand())) continue;
+                        && (message.address().isCommand() || (since != null && !isChosen(message)))) continue;
                 var choice = choose(message, fate);
                 if (choice != null && isOrdered(message)) {
                     if (choice.isGiven && (awaited.size() == MOST_SUBJECTS || awaited.contains(Line.of(message))))
@@ -175,7 +181,7 @@ public final class Repair {
             case HANDLED, PARKED, DISCARDED, STORED -> null;
             case MISSING -> Choice.MISSING;
             case ON_BROKER, UNREAD -> subscriber.state().isRunning() ? Choice.UNDER_WAY : Choice.UNREAD;
-            case BEFORE_BINDING, UNWATCHED -> since == null ? Choice.UNKNOWN : Choice.HISTORY;
+            case BEFORE_BINDING, UNRECORDED, UNWATCHED -> since == null ? Choice.UNBOUND : Choice.HISTORY;
             case FORGOTTEN, NO_INBOX, NO_ARCHIVE -> Choice.UNKNOWN;
         };
         if (choice == null) return null;
@@ -194,6 +200,9 @@ public final class Repair {
      * @return that number
      */
     public long run(String who, String why, LongConsumer progress) throws SQLException {
+        if (subscriber.service().query(MAY_WRITE, row -> true).isEmpty())
+            throw new RepairRefusal("This role may only read the tables of " + subscriber.queue()
+                    + ". A repair needs the rights of its service, on the primary.");
         var writer = new RepairWriter(
                 subscriber,
                 since,

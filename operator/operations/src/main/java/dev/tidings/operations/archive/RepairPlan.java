@@ -21,6 +21,9 @@ public record RepairPlan(String service, String queue, long messages, List<Strin
         UNREAD(true, "missing, or still on the broker. The inbox skips a second copy"),
         HISTORY(true, "from before the queue was known to be bound"),
         UNDER_WAY(false, "left out, because they may be under way. Pause the queue to include them, or wait a minute"),
+        UNBOUND(
+                false,
+                "left out, because they are from before the queue was known to be bound. A time in --since includes them"),
         EARLIER(false, "left out, because they are from before the chosen time"),
         UNKNOWN(false, "left out, because nobody knows whether they took effect"),
         NO_BODY(false, "left out, because the archive does not have their bodies. Correct the data by hand"),
@@ -55,7 +58,7 @@ public record RepairPlan(String service, String queue, long messages, List<Strin
                     "This queue has a handler for lists, whose messages have no stable ids. If it has published before a restore, the next service gets its messages twice.");
         if (given > 0)
             sentences.add(
-                    "After a restore, handlers run a second time. They repeat calls to other systems, such as mails, and messages from transactions of their own, such as REQUIRES_NEW.");
+                    "After a restore, handlers run a second time. They repeat calls to other systems, such as mails, and messages from transactions of their own, such as REQUIRES_NEW. If a handler now finds other data, its messages can differ from those that the next service has got.");
         return new RepairPlan(subscriber.service().name(), subscriber.queue(), given, List.copyOf(sentences));
     }
 

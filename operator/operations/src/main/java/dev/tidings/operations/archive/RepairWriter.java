@@ -110,7 +110,7 @@ final class RepairWriter {
     static void requireStandstill(Subscriber subscriber) throws SQLException {
         if (subscriber.state().isOrdered() && subscriber.isRunningNow())
             throw new RepairRefusal(subscriber.queue()
-                    + " is ordered, so it must stand still during a repair. Pause it, repair it, and resume it: "
+                    + " is ordered, so it must stand still during a repair. Pause it, repair it, and resume it. With its database in TIDINGS_DATABASE_URL, run: "
                     + Tool.COMMAND + " subscriptions pause " + subscriber.queue() + " --schema "
                     + subscriber.service().store().schema() + " --because repair");
     }

@@ -23,13 +23,17 @@ final class Subscriber {
     /** Covers deliveries on their way, a consumer whose connection hangs, and clocks that disagree. */
     private static final Duration MARGIN = TroubleKind.LATE_AFTER;
 
+    /** A start binds a queue and records the binding within this time. */
+    private static final Duration UNTIL_RECORDED = Duration.ofSeconds(10);
+
     private static final int MOST_ADDRESSES = 10_000;
 
     private static final String QUEUES = """
         select distinct on (q.queue) q.queue, q.saga, a.evidence, a.ordering = 'BLOCK', a.takes_lists,
                greatest(a.passed, 'epoch'), a.moved_at > now() - interval '1 minute',
                exists (select from {schema}.service_running() r where q.queue = any(r.queues))
-                   and not exists (select from {schema}.subscription_pause p where p.queue = q.queue)
+                   and not exists (select from {schema}.subscription_pause p where p.queue = q.queue),
+               greatest(a.proves_since, 'epoch')
           from {schema}.service_queue q left join {schema}.archive_queue a using (queue)
          where q.is_lasting order by q.queue""";
 
@@ -66,11 +70,20 @@ final class Subscriber {
           from unnest(?::text[], ?::text[], ?::timestamptz[], ?::text[]) with ordinality k (source, id, time, type, number)
          order by k.number""";
 
+    private static final String SOURCES = """
+        with recursive seen (source) as (
+            select ''
+            union all
+            select (select i.source from {schema}.inbox i where i.consumer = ? and i.source > s.source order by i.source limit 1)
+              from seen s where s.source is not null)
+        select source from seen where source <> '' limit 100""";
+
     private final Service service;
     private final State state;
     private final List<Binding> bindings;
     private final Periods stable;
     private final Map<Archived.Address, List<Binding>> routes = new HashMap<>();
+    private boolean wasBoundEarlier;
 
     /**
      * @param evidence null if the service does not have the archive's setting
@@ -86,7 +99,8 @@ final class Subscriber {
             boolean takesLists,
             Instant passed,
             boolean isAdvancing,
-            boolean isRunning) {}
+            boolean isRunning,
+            Instant provesSince) {}
 
     record Binding(String type, String exchange, KeyPattern key, Periods expected, Instant recordedAt) {}
 
@@ -122,7 +136,8 @@ final class Subscriber {
                 row.getBoolean(5),
                 Archive.timeIn(row, 6),
                 row.getBoolean(7),
-                row.getBoolean(8));
+                row.getBoolean(8),
+                Archive.timeIn(row, 9));
     }
 
     Service service() {
@@ -139,6 +154,16 @@ final class Subscriber {
 
     List<Binding> bindings() {
         return bindings;
+    }
+
+    /** Returns the publishers of the messages that the inbox remembers. */
+    List<String> sources() throws SQLException {
+        return ByIndex.read(service, bound -> bound.query(SOURCES, row -> row.getString(1), queue()));
+    }
+
+    /** Returns whether the queue has got an archived message from before its binding, whose record a restore has lost. */
+    boolean wasBoundEarlier() {
+        return wasBoundEarlier;
     }
 
     boolean isRunningNow() throws SQLException {
@@ -168,7 +193,8 @@ final class Subscriber {
 
     /** Returns whether a handler may have published random ids for the message. */
     boolean hadRandomIds(Archived message) {
-        return !stable.contain(message.sentAt()) && !isBefore(bindingsOf(message.address()), message);
+        return (!stable.contain(message.sentAt()) || message.sentAt().isBefore(state.provesSince()))
+                && !isBefore(bindingsOf(message.address()), message);
     }
 
     private static boolean isBefore(List<Binding> some, Archived message) {
@@ -198,7 +224,16 @@ final class Subscriber {
                         case "RETRY", "BEHIND" -> Fate.STORED;
                         default -> withoutTrace(messages.get(fates.size()), each.equals("FORGOTTEN"));
                     });
+        for (int i = 0; i < fates.size() && !wasBoundEarlier; i++)
+            wasBoundEarlier = fates.get(i) == Fate.HANDLED && isUnrecorded(messages.get(i));
         return fates;
+    }
+
+    private boolean isUnrecorded(Archived message) {
+        for (var each : bindingsOf(message.address()))
+            if (!message.sentAt().plus(UNTIL_RECORDED).isBefore(each.recordedAt())
+                    || each.expected().contain(message.createdAt())) return false;
+        return true;
     }
 
     static String[] texts(List<Archived> messages, Function<Archived, Object> column) {

@@ -16,6 +16,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The tables {@code archive…} as an instance uses them. A trigger copies the rows of the outbox. */
@@ -24,6 +26,11 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
     private static final String REPORT = "select {schema}.archive_report(?, ?, ? * interval '1 ms', ?, ?::jsonb)";
 
     private static final String UPKEEP = "select {schema}.archive_upkeep()";
+
+    private static final String IN_REPAIR = """
+            select queue from {schema}.archive_queue a
+             where (select true from {schema}.unhandled u
+                     where u.queue = a.queue and u.state = 'RETRY' and u.reason = 'repaired' limit 1)""";
 
     /** Follows the rules of {@code archive_copy}. */
     private static final String ADD = """
@@ -67,6 +74,18 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
             try (var statement = connection.prepareStatement(schema.in(UPKEEP));
                     var row = statement.executeQuery()) {
                 return row.next() && row.getObject(1) != null ? OptionalInt.of(row.getInt(1)) : OptionalInt.empty();
+            }
+        });
+    }
+
+    @Override
+    public Set<String> queuesInRepair() {
+        return database.ask(connection -> {
+            try (var statement = connection.prepareStatement(schema.in(IN_REPAIR));
+                    var rows = statement.executeQuery()) {
+                var queues = new TreeSet<String>();
+                while (rows.next()) queues.add(rows.getString(1));
+                return queues;
             }
         });
     }
