@@ -1,7 +1,6 @@
 package dev.tidings.internal.publish;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNullElse;
 
 import dev.tidings.Message;
 import java.nio.ByteBuffer;
@@ -109,7 +108,7 @@ public final class StableIds {
     public @Nullable String next(Use use, String type, @Nullable String subject) {
         var from = origin;
         if (from == null) return null;
-        var kind = List.of(use.name(), type, requireNonNullElse(subject, ""));
+        var kind = List.of(use.name(), type, subject == null ? "" : subject);
         drawn.add(new Drawn(kind, position.getAsLong()));
         var names = new ArrayList<>(kind);
         names.add(counts.merge(kind, 1, Integer::sum).toString());
