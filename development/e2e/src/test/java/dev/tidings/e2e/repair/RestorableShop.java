@@ -94,6 +94,12 @@ final class RestorableShop implements AutoCloseable {
         settings.putAll(Map.of(
                 "server.port",
                 "0",
+                "email.smtp.host",
+                "127.0.0.1",
+                "email.smtp.tls",
+                "none",
+                "email.smtp.username",
+                "",
                 "email.smtp.port",
                 String.valueOf(smtp.getSmtp().getPort()),
                 "payment.gateway",
@@ -109,7 +115,7 @@ final class RestorableShop implements AutoCloseable {
                 PaymentService.SERVICE,
                 OrderService.SERVICE,
                 UserService.SERVICE)) start(each);
-        send(InventoryService.SERVICE, "PUT", "/products/tea/stock", "{\"onHand\": 1000000, \"unitPrice\": 100}");
+        send(InventoryService.SERVICE, "PUT", "/products/tea/stock", "{\"quantity\": 100000, \"unitPrice\": 100, \"lowAt\": 10}");
         var customer =
                 send(UserService.SERVICE, "POST", "/users", "{\"email\": \"ada@example.org\", \"name\": \"Ada\"}");
         await().until(() -> !ask(EmailService.SERVICE, "select email from email_service.recipient")
