@@ -115,7 +115,11 @@ final class RestorableShop implements AutoCloseable {
                 PaymentService.SERVICE,
                 OrderService.SERVICE,
                 UserService.SERVICE)) start(each);
-        send(InventoryService.SERVICE, "PUT", "/products/tea/stock", "{\"quantity\": 100000, \"unitPrice\": 100, \"lowAt\": 10}");
+        send(
+                InventoryService.SERVICE,
+                "PUT",
+                "/products/tea/stock",
+                "{\"quantity\": 100000, \"unitPrice\": 100, \"lowAt\": 10}");
         var customer =
                 send(UserService.SERVICE, "POST", "/users", "{\"email\": \"ada@example.org\", \"name\": \"Ada\"}");
         await().until(() -> !ask(EmailService.SERVICE, "select email from email_service.recipient")

@@ -78,7 +78,8 @@ class RestoredShopTest {
             shop.endLoad();
 
             var known = shop.ask(
-                    ORDERS, "select data::jsonb ->> 'orderId' from order_service_tidings.event where type = 'order.placed'");
+                    ORDERS,
+                    "select data::jsonb ->> 'orderId' from order_service_tidings.event where type = 'order.placed'");
             awaitOneEndEach(shop, known);
             var lost = new ArrayList<>(
                     shop.ask(InventoryService.SERVICE, "select order_id from inventory_service.reservation"));
@@ -141,9 +142,10 @@ class RestoredShopTest {
     }
 
     private static void awaitOneEndEach(RestorableShop shop, List<String> known) throws Exception {
-        await().untilAsserted(() -> assertThat(shop.ask(
-                        ORDERS,
-                        "select data::jsonb ->> 'orderId' from order_service_tidings.event where type = 'order.confirmed'"))
+        await().untilAsserted(() -> assertThat(
+                        shop.ask(
+                                ORDERS,
+                                "select data::jsonb ->> 'orderId' from order_service_tidings.event where type = 'order.confirmed'"))
                 .containsExactlyInAnyOrderElementsOf(known));
         var chains =
                 shop.ask(ORDERS, "select correlation_id from order_service_tidings.event where type = 'order.placed'");
