@@ -152,13 +152,15 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Tests follow the manual's commands. -->
+      <!-- Tests start the tool's jar. On the class path, its manifest would add each library twice. -->
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <exclusions>
         <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-simple</artifactId>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

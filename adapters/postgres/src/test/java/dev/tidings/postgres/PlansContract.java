@@ -199,6 +199,9 @@ interface PlansContract {
         }
         assertThat(names)
                 .containsExactly(
+                        "archive_check_instance",
+                        "archive_copy",
+                        "archive_report",
                         "event_projection_claim",
                         "event_projection_define",
                         "event_projection_hold",

@@ -145,7 +145,7 @@ class RoundTripsTest {
     }
 
     @Test
-    void the_comparison_with_its_record_adds_two_to_a_start() throws Exception {
+    void a_start_needs_two_to_compare_its_record_and_one_to_look_for_repairs() throws Exception {
         var pool = world.pool(own -> own.addDataSourceProperty("socketFactory", RoundTrips.class.getName()));
         var store = PostgresStore.of(pool, world.schema());
         var withoutPast = new ForwardingStore(store) {
@@ -156,7 +156,7 @@ class RoundTripsTest {
             }
         };
 
-        assertThat(ofStartWith(store)).isEqualTo(ofStartWith(withoutPast) + 2);
+        assertThat(ofStartWith(store)).isEqualTo(ofStartWith(withoutPast) + 2 + 1);
     }
 
     private long ofStartWith(Store store) throws Exception {

@@ -2,7 +2,9 @@ package dev.tidings.e2e.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tidings.fixtures.Checkout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +20,8 @@ record Operator(List<String> databases) {
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
-                dev.tidings.cli.Launcher.class.getName()));
+                tool().toString(),
+                "dev.tidings.cli.Launcher"));
         words.addAll(List.of(arguments.split(" +", -1)));
         var builder = new ProcessBuilder(words).redirectErrorStream(true);
         builder.environment()
@@ -28,6 +30,13 @@ record Operator(List<String> databases) {
         for (int i = 0; i < databases.size(); i++)
             builder.environment().put("TIDINGS_DATABASE_URL" + (i == 0 ? "" : "_" + (i + 1)), databases.get(i));
         return builder.start();
+    }
+
+    private static Path tool() throws IOException {
+        try (var jars = Files.newDirectoryStream(Checkout.file("operator", "cli", "target"), "tidings-cli*.jar")) {
+            for (var jar : jars) if (!jar.toString().matches(".*-(sources|javadoc|tests)\\.jar")) return jar;
+        }
+        throw new IOException("the tool is not packaged");
     }
 
     Run run(String arguments) throws IOException, InterruptedException {
