@@ -151,7 +151,8 @@ class QueuesCommandTest {
     void other_verbs_work_on_the_tables_of_preview_4() throws SQLException {
         execute("""
         drop table tidings.service_revision, tidings.service_declaration, tidings.service_link, tidings.service_dropped,
-                   tidings.service_broker_note cascade;
+                   tidings.service_broker_note, tidings.archive, tidings.archive_state, tidings.archive_instance,
+                   tidings.archive_queue cascade;
         create or replace function tidings.store_version() returns int language sql as 'select 24'""");
 
         assertEnds("queues list", 1, "--after 24");
