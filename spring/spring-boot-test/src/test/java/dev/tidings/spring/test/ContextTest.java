@@ -130,6 +130,10 @@ class ContextTest {
                 .filteredOn(table -> !TestTables.CLEARED.contains(table))
                 .containsExactlyInAnyOrder(
                         "announcement",
+                        "archive",
+                        "archive_instance",
+                        "archive_queue",
+                        "archive_state",
                         "event_definition",
                         "event_projection",
                         "event_projector",
