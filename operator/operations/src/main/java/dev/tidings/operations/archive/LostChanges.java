@@ -5,6 +5,7 @@ import dev.tidings.operations.ByIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,15 +18,18 @@ record LostChanges(List<Archive> archives, Instant from) {
     /** A message that bypasses the outbox reaches the archive a moment later. */
     private static final Duration ARCHIVED_WITHIN = Duration.ofSeconds(5);
 
-    /** A message may have several rows. */
+    /**
+     * A message may have several rows. With the consumer in the comparison of rows, PostgreSQL would read the index from
+     * the consumer's first row for each page.
+     */
     private static final String HANDLED = """
         select source, id, max(time), min(handled_at) from {schema}.inbox
-         where consumer = ? and (consumer, source, id) > (?, ?, ?) and (time >= ? or time = 'epoch')
+         where consumer = ? and (source, id) > (?, ?) and (time >= ? or time = 'epoch')
          group by consumer, source, id order by consumer, source, id limit ?""";
 
     private static final String STORED = """
         select source, message_id, time, came_at from {schema}.unhandled
-         where queue = ? and (queue, source, message_id) > (?, ?, ?) and time >= ? and state <> 'DISCARDED'
+         where queue = ? and (source, message_id) > (?, ?) and time >= ? and state <> 'DISCARDED'
          order by queue, source, message_id limit ?""";
 
     private static final String DETAILS = """
@@ -49,11 +53,14 @@ record LostChanges(List<Archive> archives, Instant from) {
                             page.getLast().id())) {
                 var bySource = page.stream()
                         .filter(each -> !each.cameAt().isBefore(from))
+                        .filter(each ->
+                                !each.time().isBefore(from) || each.time().equals(Instant.EPOCH))
                         .collect(Collectors.groupingBy(Entry::source));
                 for (var entries : bySource.values()) compare(subscriber, entries, count);
             }
     }
 
+    /** Reads whole days. Each page would otherwise skip the same rows of the first day's partition again. */
     private List<Entry> next(Subscriber subscriber, String sql, String source, String id) throws SQLException {
         return ByIndex.read(
                 subscriber.service(),
@@ -62,10 +69,9 @@ record LostChanges(List<Archive> archives, Instant from) {
                         row -> new Entry(
                                 row.getString(1), row.getString(2), Archive.timeIn(row, 3), Archive.timeIn(row, 4)),
                         subscriber.queue(),
-                        subscriber.queue(),
                         source,
                         id,
-                        from,
+                        from.truncatedTo(ChronoUnit.DAYS),
                         Archive.PAGE));
     }
 
