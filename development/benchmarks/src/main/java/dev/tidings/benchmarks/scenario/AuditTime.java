@@ -69,7 +69,8 @@ public final class AuditTime implements Scenario {
                 "-XX:TieredStopAtLevel=1", // as the launchers start the tool
                 "-cp",
                 System.getProperty("java.class.path"),
-                AuditTime.class.getName()));
+                AuditTime.class.getName(),
+                "Tidings"));
         command.addAll(place.arguments());
         long began = System.nanoTime();
         var process = new ProcessBuilder(command)
