@@ -186,6 +186,23 @@ class RepairTest {
     }
 
     @Test
+    void a_connection_that_only_reads_can_audit_but_not_repair() throws Exception {
+        var mails = company.open("mails", noting(QUEUE));
+        mails.backUp();
+        shop.place(0, 5);
+        mails.awaitEachOnce(5);
+        mails.restore();
+        var reader = new Operator(company.operator().databases().stream()
+                .map(each -> each + "&options=-c%20default_transaction_read_only=on")
+                .toList());
+
+        assertThat(reader.run("audit").output()).contains("tidings repair " + QUEUE);
+        var repair = reader.run("repair " + QUEUE + " --yes");
+        assertThat(repair.output()).contains("may only read");
+        assertThat(repair.exitCode()).isEqualTo(3);
+    }
+
+    @Test
     void a_repair_is_refused_if_the_setting_came_after_the_loss() throws Exception {
         var mails = company.found("mails");
         mails.deploy(builder -> builder.subscribe(noting(QUEUE)));

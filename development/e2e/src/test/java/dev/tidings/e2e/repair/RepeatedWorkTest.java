@@ -267,6 +267,23 @@ class RepeatedWorkTest {
     }
 
     @Test
+    void a_projection_of_an_old_event_starts_a_saga_that_has_a_retention() {
+        company.open("cards", charging());
+        company.open("orders", builder -> builder.retention(Company.WEEK).saga(saga()));
+        var history = company.open("history", builder -> builder);
+        history.tidings()
+                .inTransaction(tx -> history.tidings()
+                        .events()
+                        .append(tx, StreamId.of("order", 0), ExpectedVersion.any(), List.of(new Placed("c", 0))));
+        history.execute("update event set id = '01800000-0000-7000-8000-000000000000'");
+
+        history.deploy(builder -> builder.archive(Company.WEEK)
+                .project(Projection.named("again").on(Placed.class, (event, tx) -> tx.publish(event.data()))));
+
+        books.awaitEachOnce(1);
+    }
+
+    @Test
     void a_second_start_with_the_same_key_does_not_overtake_the_repaired_one() throws Exception {
         var cards = company.open("cards", charging());
         var orders = company.open("orders", builder -> builder.saga(saga()));
