@@ -66,7 +66,7 @@ public final class AuditTime implements Scenario {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", // as the launchers start the tool
+                "-XX:TieredStopAtLevel=1", // as the launchers start a console
                 "-cp",
                 System.getProperty("java.class.path"),
                 AuditTime.class.getName(),

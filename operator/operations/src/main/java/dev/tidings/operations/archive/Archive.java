@@ -24,12 +24,13 @@ public final class Archive {
             "select sources, %s, %s, now() as now, now() - retention as cutoff from {schema}.archive_state"
                     .formatted(Periods.sql("archived"), Periods.sql("stable"));
 
-    private static final String NEXT = """
-        select created_at, lane, id, sent_at, is_promised, exchange, routing_key, type,
+    private static final String NEXT =
+            """
+        select %s, lane, id, %s, is_promised, exchange, routing_key, type,
                must_route and type <> all(array(select type from {schema}.service_publication where kind = 'event')),
-               source, message_id, time, subject, coalesce(octet_length(body), -1)
+               source, message_id, %s, subject, coalesce(octet_length(body), -1)
           from {schema}.archive where (created_at, lane, id) > (?, ?::smallint, ?) and created_at <= ?
-         order by created_at, lane, id limit ?""";
+         order by created_at, lane, id limit ?""".formatted(EpochMicros.sql("created_at"), EpochMicros.sql("sent_at"), EpochMicros.sql("time"));
 
     /** One statement, because a row moves from the outbox to the archive. It reads the outbox only if it must. */
     private static final String UNKNOWN_IDS = """
@@ -116,13 +117,13 @@ public final class Archive {
     private Archived read(ResultSet row) throws SQLException {
         return new Archived(
                 this,
-                new Archived.Key(timeIn(row, 1), row.getInt(2), row.getLong(3)),
-                timeIn(row, 4),
+                new Archived.Key(EpochMicros.read(row, 1), row.getInt(2), row.getLong(3)),
+                EpochMicros.read(row, 4),
                 row.getBoolean(5),
                 new Archived.Address(row.getString(6), row.getString(7), row.getString(8), row.getBoolean(9)),
                 row.getString(10),
                 row.getString(11),
-                timeIn(row, 12),
+                EpochMicros.read(row, 12),
                 row.getString(13),
                 row.getInt(14));
     }

@@ -22,15 +22,16 @@ record LostChanges(List<Archive> archives, Instant from) {
      * A message may have several rows. With the consumer in the comparison of rows, PostgreSQL would read the index from
      * the consumer's first row for each page.
      */
-    private static final String HANDLED = """
-        select source, id, max(time), min(handled_at) from {schema}.inbox
+    private static final String HANDLED =
+            """
+        select source, id, %s, %s from {schema}.inbox
          where consumer = ? and (source, id) > (?, ?) and (time >= ? or time = 'epoch')
-         group by consumer, source, id order by consumer, source, id limit ?""";
+         group by consumer, source, id order by consumer, source, id limit ?""".formatted(EpochMicros.sql("max(time)"), EpochMicros.sql("min(handled_at)"));
 
     private static final String STORED = """
-        select source, message_id, time, came_at from {schema}.unhandled
+        select source, message_id, %s, %s from {schema}.unhandled
          where queue = ? and (source, message_id) > (?, ?) and time >= ? and state <> 'DISCARDED'
-         order by queue, source, message_id limit ?""";
+         order by queue, source, message_id limit ?""".formatted(EpochMicros.sql("time"), EpochMicros.sql("came_at"));
 
     private static final String DETAILS = """
         select type, subject from {schema}.unhandled where queue = ? and source = ? and message_id = ?
@@ -67,7 +68,7 @@ record LostChanges(List<Archive> archives, Instant from) {
                 bound -> bound.query(
                         sql,
                         row -> new Entry(
-                                row.getString(1), row.getString(2), Archive.timeIn(row, 3), Archive.timeIn(row, 4)),
+                                row.getString(1), row.getString(2), EpochMicros.read(row, 3), EpochMicros.read(row, 4)),
                         subscriber.queue(),
                         source,
                         id,

@@ -3,7 +3,6 @@ package dev.tidings.operations.archive;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -19,13 +18,13 @@ record Periods(List<Instant> bounds) {
 
     /** Returns the expression that {@link #read} reads. */
     static String sql(String column) {
-        return "array(select (extract(epoch from t) * 1e6)::bigint from unnest(" + column
+        return "array(select " + EpochMicros.sql("t") + " from unnest(" + column
                 + ") r, unnest(array[lower(r), upper(r)]) t where t is not null order by t)";
     }
 
     static Periods read(ResultSet row, int column) throws SQLException {
         return new Periods(Arrays.stream((Long[]) row.getArray(column).getArray())
-                .map(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS))
+                .map(EpochMicros::toInstant)
                 .toList());
     }
 

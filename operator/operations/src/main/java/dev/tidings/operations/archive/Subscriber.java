@@ -5,7 +5,6 @@ import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
-import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -45,7 +44,8 @@ final class Subscriber {
 
     /**
      * One statement, because a message moves from unhandled to the inbox. A queue shares the inbox with those whose
-     * work it continues. An unreadable message has its id only in its properties.
+     * work it continues. An unreadable message has its id only in its properties. The product of an interval is not exact
+     * centuries away from 1970, but {@code inbox_knows} needs no time.
      */
     private static final String LOOK_UP = """
         with recursive own (queue) as (select ?::text),
@@ -67,7 +67,8 @@ final class Subscriber {
                    (table unreadable) ->> k.id,
                    case when k.time < (select forgotten_before from {schema}.inbox_horizon) then 'FORGOTTEN' end,
                    'ABSENT')
-          from unnest(?::text[], ?::text[], ?::timestamptz[], ?::text[]) with ordinality k (source, id, time, type, number)
+          from (select *, timestamptz 'epoch' + micros * interval '1 microsecond' as time
+                  from unnest(?::text[], ?::text[], ?::bigint[], ?::text[]) with ordinality m (source, id, micros, type, number)) k
          order by k.number""";
 
     private static final String SOURCES = """
@@ -212,7 +213,9 @@ final class Subscriber {
                         queue(),
                         texts(messages, Archived::source),
                         texts(messages, Archived::id),
-                        texts(messages, each -> SqlArrays.time(each.time())),
+                        messages.stream()
+                                .mapToLong(each -> EpochMicros.of(each.time()))
+                                .toArray(),
                         texts(messages, each -> each.address().type())));
         var fates = new ArrayList<Fate>(messages.size());
         for (var each : found)
