@@ -24,7 +24,7 @@ class AuditTimesTest {
 
     private static final String TWO_MESSAGES = """
         insert into {schema}.archive
-        select sent, 0, n, sent, true, null, false, 'orders', 'placed', gen_random_uuid(), 'urn:shop', 'placed', '%s', '', ''
+        select sent, 0, n, sent, true, null, false, 'orders', 'placed', gen_random_uuid(), 'urn:shop', 'placed', ?::timestamptz, '', ''
           from generate_series(1, 2) n, (select now() - interval '1 hour') t (sent)""";
 
     @RegisterExtension
@@ -40,7 +40,7 @@ class AuditTimesTest {
                 .map(Instant::parse)
                 .toList();
         own.execute(QUEUE);
-        for (var time : times) own.execute(TWO_MESSAGES.formatted(SqlArrays.time(time)));
+        for (var time : times) own.service().update(TWO_MESSAGES, SqlArrays.time(time));
         own.execute(
                 "insert into {schema}.inbox select 'mails', source, message_id, time from {schema}.archive where id = 1");
 
