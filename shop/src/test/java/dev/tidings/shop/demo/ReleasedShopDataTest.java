@@ -42,12 +42,12 @@ class ReleasedShopDataTest {
 
     @Test
     void the_shop_opens_the_newest_data(@TempDir Path directory) throws Exception {
-        the_shop_shows_the_data_of_a_release_and_ends_its_orders("6f414867", directory);
+        the_shop_shows_the_data_of_a_release_and_ends_its_orders("18ddc02a", directory);
     }
 
     @ParameterizedTest
     @Tag("release-versions")
-    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e"})
+    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e", "6f414867"})
     void the_shop_shows_the_data_of_a_release_and_ends_its_orders(String release, @TempDir Path directory)
             throws Exception {
         var files = Checkout.file("compatibility", release);

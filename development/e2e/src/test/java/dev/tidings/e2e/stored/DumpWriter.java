@@ -3,7 +3,11 @@ package dev.tidings.e2e.stored;
 import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.Backoff;
+import dev.tidings.EventType;
 import dev.tidings.PublishOptions;
+import dev.tidings.Subject;
+import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Trouble;
 import dev.tidings.contracts.ContractFolder;
@@ -22,6 +26,7 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.flywaydb.core.Flyway;
@@ -31,6 +36,9 @@ final class DumpWriter {
 
     private final Sql sql;
     private final Instant began = Instant.now();
+
+    @EventType("parcel.labelled")
+    record Labelled(@Subject String parcel) {}
 
     private DumpWriter(Sql sql) {
         this.sql = sql;
@@ -43,7 +51,9 @@ final class DumpWriter {
         writer.writeEvents(Path.of(arguments[1]));
         writer.writeOperations();
         writer.writeWaits();
+        writer.writeLeftover();
         writer.writeMessages();
+        writer.dropBinding();
     }
 
     private void createTables() throws Exception {
@@ -106,6 +116,28 @@ final class DumpWriter {
             awaitRows(1, "tidings.saga_wait where is_open and step = 'opening'");
             awaitRows(0, "tidings.outbox");
         }
+    }
+
+    /** Leaves a dead letter of a subscription that the application no longer has. */
+    private void writeLeftover() {
+        var labels = Subscription.of("labels").retry(Backoff.none()).on(Labelled.class, (message, tx) -> {
+            throw new IllegalStateException("never");
+        });
+        try (var tidings =
+                application(InMemoryBroker.create()).subscribe(labels).build()) {
+            tidings.start();
+            tidings.inTransaction(tx -> tx.publish(new Labelled("dropped")));
+            awaitRows(1, "tidings.unhandled where queue = 'labels' and state = 'DEAD'");
+            awaitRows(0, "tidings.outbox");
+        }
+    }
+
+    /** As {@code queues unbind --discard} does, if it is interrupted. The next instance discards the dead letter. */
+    private void dropBinding() throws Exception {
+        sql.run("""
+            select tidings.service_unbind(queue, type, exchange, routing_key, 'no labels')
+              from tidings.service_binding where queue = 'labels'""");
+        awaitRows(1, "tidings.service_dropped");
     }
 
     private void writeMessages() throws Exception {
@@ -175,7 +207,7 @@ final class DumpWriter {
     }
 
     private Tidings.Builder application(InMemoryBroker broker) {
-        return new Depot(true).on(sql.dataSource(), broker.connect());
+        return new Depot(true).on(sql.dataSource(), broker.connect()).archive(Duration.ofDays(365));
     }
 
     private void awaitRows(long rows, String from) {

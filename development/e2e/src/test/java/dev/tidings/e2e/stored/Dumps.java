@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 
 /** A PostgreSQL server that holds the dump of one release at a time. */
@@ -18,6 +19,7 @@ final class Dumps implements AutoCloseable {
     static final String FORMAT_2 = "9e1fd961";
     static final String FORMAT_3 = "afad1c8e";
     static final String FORMAT_4 = "6f414867";
+    static final String FORMAT_5 = "18ddc02a";
 
     private final EmbeddedDatabase server;
 
@@ -48,9 +50,9 @@ final class Dumps implements AutoCloseable {
         return sql;
     }
 
-    void restoreCompressed(Path dump) throws SQLException, IOException {
+    void restoreCompressed(Path dump, UnaryOperator<String> edit) throws SQLException, IOException {
         try (var script = new GZIPInputStream(Files.newInputStream(dump))) {
-            empty().run(new String(script.readAllBytes(), UTF_8));
+            empty().run(edit.apply(new String(script.readAllBytes(), UTF_8)));
         }
     }
 

@@ -67,6 +67,7 @@ final class KafkaDump implements Transport.Server {
     private final KafkaCluster cluster;
     private final Map<String, Object> client;
     private final Admin admin;
+    private final Map<String, String> newIds = new TreeMap<>();
 
     KafkaDump(Path directory) {
         // The records grow older than any real retention.
@@ -130,9 +131,9 @@ final class KafkaDump implements Transport.Server {
         for (var topic : JSON.readValue(text, Contents.class).topics()) {
             var shape = new NewTopic(topic.name(), topic.partitions(), (short) 1).configs(topic.settings());
             var id = admin.createTopics(List.of(shape)).topicId(topic.name()).get();
-            text = text.replace(topic.id(), id.toString());
+            newIds.put(topic.id(), id.toString());
         }
-        var contents = JSON.readValue(text, Contents.class);
+        var contents = JSON.readValue(withNewIds(text), Contents.class);
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
             for (var each : contents.records())
                 assertThat(producer.send(each.toSend()).get().offset()).isEqualTo(each.offset());
@@ -143,6 +144,13 @@ final class KafkaDump implements Transport.Server {
                     new OffsetAndMetadata(each.offset(), each.metadata()));
             admin.alterConsumerGroupOffsets(each.group(), commit).all().get();
         }
+    }
+
+    @Override
+    public String withNewIds(String dump) {
+        var text = dump;
+        for (var id : newIds.entrySet()) text = text.replace(id.getKey(), id.getValue());
+        return text;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static dev.tidings.e2e.stored.Dumps.FORMAT_1;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_2;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_3;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_4;
+import static dev.tidings.e2e.stored.Dumps.FORMAT_5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,7 +62,18 @@ class MigrationWaysTest {
     @ParameterizedTest
     @EnumSource
     void upgraded_tables_equal_new_ones_and_each_other_way_accepts_them(Way first) throws Exception {
-        for (var release : List.of(FORMAT_1, FORMAT_2, FORMAT_3, FORMAT_4)) {
+        assertUpgrades(List.of(FORMAT_1, FORMAT_2, FORMAT_4, FORMAT_5), first);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("release-versions")
+    void so_do_the_tables_of_the_releases_between(Way first) throws Exception {
+        assertUpgrades(List.of(FORMAT_3), first);
+    }
+
+    private static void assertUpgrades(List<String> releases, Way first) throws Exception {
+        for (var release : releases) {
             var sql = dumps.restore(release);
 
             first.upgrade(sql);

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.PublishOptions;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
+import dev.tidings.e2e.stored.Weighbridge.Weighed;
 import dev.tidings.e2e.stored.Yard.Loaded;
 import dev.tidings.e2e.stored.Yard.Planned;
 import dev.tidings.e2e.stored.Yard.Shunted;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,32 +38,61 @@ final class QueueWriter {
         }
     }
 
-    /** Dies while handlers run. So its queues have settled, delivered and undelivered messages. */
+    /**
+     * Dies while handlers run, and in the middle of a move. So its queues have settled, delivered and undelivered
+     * messages.
+     */
     static final class DyingService {
 
         private static final Yard YARD =
                 new Yard(Set.of("tanker 2", "second acme", "fourth acme", "asked coupled")::contains);
+
+        private static final Weighbridge WEIGHBRIDGE = new Weighbridge(true);
+
+        private static final String HANDING_OVER =
+                "pg_stat_activity where wait_event_type = 'Lock' and query like '%service_hand_over%'";
 
         private DyingService() {}
 
         public static void main(String[] arguments) throws Exception {
             var sql = Sql.at(arguments[0]);
             var transport = Transport.valueOf(arguments[1]);
-            Supplier<Tidings.Builder> application =
-                    () -> Yard.on(sql.dataSource(), transport.connect(arguments[2], sql.dataSource()));
+            Supplier<Tidings.Builder> application = () ->
+                    Weighbridge.archiveIn(Yard.on(sql.dataSource(), transport.connect(arguments[2], sql.dataSource())));
             sql.run("create table public.effect (what text not null, at bigserial)");
-            try (var declaring = YARD.handlersIn(application.get()).build()) {
+            try (var declaring = WEIGHBRIDGE
+                    .beforeTheRename(YARD.handlersIn(application.get()))
+                    .build()) {
                 declaring.start();
+                declaring.inTransaction(tx -> tx.publishAll(List.of(
+                        new Weighed("hopper", 1),
+                        new Weighed("caboose", 1),
+                        new Weighed("flatcar", 1),
+                        new Weighed("flatcar", 2))));
+                awaitCalm(sql, 4, "public.effect");
+                awaitCalm(sql, 2, "tidings.unhandled");
             }
             try (var planning = application.get().saga(Yard.saga()).build()) {
                 planning.start();
                 planning.inTransaction(tx -> tx.publishAll(List.of(new Planned("answered"), new Planned("asked"))));
+                planning.inTransaction(tx -> tx.publishAll(
+                        List.of(new Weighed("hopper", 2), new Weighed("hopper", 3), new Weighed("flatcar", 3))));
                 awaitCalm(sql, 2, "tidings.saga");
             }
-            try (var handling = YARD.handlersIn(application.get()).build()) {
+            dieDuringTheMove(WEIGHBRIDGE.afterTheRename(YARD.handlersIn(application.get())), sql);
+        }
+
+        /** A lock on the retries holds the move after it has changed the bindings, and before it passes the backlog. */
+        private static void dieDuringTheMove(Tidings.Builder application, Sql sql) throws SQLException {
+            try (var blocker = sql.dataSource().getConnection();
+                    var statement = blocker.createStatement();
+                    var handling = application.build()) {
+                blocker.setAutoCommit(false);
+                statement.execute("select from tidings.unhandled for update");
                 handling.start();
+                await().atMost(Duration.ofMinutes(2)).until(() -> sql.count(HANDING_OVER) > 0);
                 handling.inTransaction(DyingService::publish);
-                awaitCalm(sql, 5, "public.effect");
+                awaitCalm(sql, 9, "public.effect");
                 Runtime.getRuntime().halt(0);
             }
         }
@@ -74,6 +105,7 @@ final class QueueWriter {
             for (var crate : List.of("first", "second", "third", "fourth", "fifth"))
                 tx.publish(new Loaded("boxcar", crate), PublishOptions.none().extension("tenant", "acme"));
             tx.publish(new Planned("planned"));
+            tx.publishAll(List.of(new Weighed("hopper", 4), new Weighed("flatcar", 4)));
         }
 
         /** The state must last, because the acks follow the commits. */

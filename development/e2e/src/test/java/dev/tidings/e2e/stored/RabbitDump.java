@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,12 +38,16 @@ final class RabbitDump implements Transport.Server {
 
     record Binding(String source, String destination, String routingKey) {}
 
-    /** @param header the AMQP header frame in Base64, which keeps the type of each value */
-    record Waiting(String exchange, String routingKey, String header, String body) {
+    /**
+     * @param queue null before format 5, whose messages all wait where their routes lead
+     * @param header the AMQP header frame in Base64, which keeps the type of each value
+     */
+    record Waiting(@Nullable String queue, String exchange, String routingKey, String header, String body) {
 
-        static Waiting of(Delivery got) throws IOException {
+        static Waiting of(String queue, Delivery got) throws IOException {
             var frame = got.getProperties().toFrame(0, got.getBody().length);
             return new Waiting(
+                    queue,
                     got.getEnvelope().getExchange(),
                     got.getEnvelope().getRoutingKey(),
                     Base64.getEncoder().encodeToString(frame.getPayload()),
@@ -90,7 +95,8 @@ final class RabbitDump implements Transport.Server {
     private static List<Waiting> read(Channel channel, Queue queue) throws IOException {
         int depth = channel.queueDeclarePassive(queue.name()).getMessageCount();
         var messages = new CopyOnWriteArrayList<Waiting>();
-        channel.basicConsume(queue.name(), (tag, delivery) -> messages.add(Waiting.of(delivery)), tag -> {});
+        channel.basicConsume(
+                queue.name(), (tag, delivery) -> messages.add(Waiting.of(queue.name(), delivery)), tag -> {});
         await().until(() -> messages.size() == depth);
         return messages;
     }
@@ -103,7 +109,7 @@ final class RabbitDump implements Transport.Server {
                 .toList();
     }
 
-    /** Publishes each message on its route again. So no route may lead to two queues. */
+    /** Publishes each message on its route again. */
     @Override
     public void restore(Path file) throws Exception {
         var contents = JSON.readValue(file, Contents.class);
@@ -113,16 +119,31 @@ final class RabbitDump implements Transport.Server {
                 channel.exchangeDeclare(each.name(), each.type(), each.durable(), each.autoDelete(), each.arguments());
             for (var each : contents.queues())
                 channel.queueDeclare(each.name(), each.durable(), false, each.autoDelete(), each.arguments());
+            channel.confirmSelect();
+            for (var each : contents.messages()) {
+                var queue = each.queue();
+                if (queue != null) publishOnlyTo(queue, each, channel);
+            }
             for (var each : contents.bindings())
                 channel.queueBind(each.destination(), each.source(), each.routingKey());
-            channel.confirmSelect();
-            for (var each : contents.messages())
-                channel.basicPublish(
-                        each.exchange(),
-                        each.routingKey(),
-                        each.properties(),
-                        each.body().getBytes(UTF_8));
-            channel.waitForConfirmsOrDie();
+            for (var each : contents.messages()) if (each.queue() == null) publish(each, channel);
         }
+    }
+
+    /** After a move has begun, the route of a waiting message leads to another queue. */
+    private static void publishOnlyTo(String queue, Waiting message, Channel channel) throws Exception {
+        boolean needsBinding = !message.exchange().isEmpty();
+        if (needsBinding) channel.queueBind(queue, message.exchange(), message.routingKey());
+        publish(message, channel);
+        if (needsBinding) channel.queueUnbind(queue, message.exchange(), message.routingKey());
+    }
+
+    private static void publish(Waiting message, Channel channel) throws Exception {
+        channel.basicPublish(
+                message.exchange(),
+                message.routingKey(),
+                message.properties(),
+                message.body().getBytes(UTF_8));
+        channel.waitForConfirmsOrDie();
     }
 }

@@ -4,6 +4,7 @@ import static dev.tidings.e2e.stored.Dumps.FORMAT_1;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_2;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_3;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_4;
+import static dev.tidings.e2e.stored.Dumps.FORMAT_5;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -22,6 +23,7 @@ import dev.tidings.operations.job.JobRunner;
 import dev.tidings.operations.job.Jobs;
 import dev.tidings.saga.SagaRequest;
 import dev.tidings.testkit.memory.InMemoryBroker;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +78,7 @@ class ReleasedDataTest {
     }
 
     static Stream<Arguments> upgrades() {
-        return Stream.of(FORMAT_1, FORMAT_2, FORMAT_3)
+        return Stream.of(FORMAT_1, FORMAT_2, FORMAT_3, FORMAT_4)
                 .flatMap(release -> Stream.of(Way.values()).map(way -> Arguments.of(release, way)));
     }
 
@@ -86,14 +89,14 @@ class ReleasedDataTest {
         all_waiting_work_takes_effect_once_and_in_order(release, way);
     }
 
-    static Stream<Arguments> eachReleaseAndEachWay() {
+    static Stream<Arguments> theOldestAndTheNewestReleases() {
         return Stream.concat(
-                Stream.of(FORMAT_1, FORMAT_2, FORMAT_3).map(release -> Arguments.of(release, Way.MIGRATE)),
-                Stream.of(Way.values()).map(way -> Arguments.of(FORMAT_4, way)));
+                Stream.of(FORMAT_1, FORMAT_4).map(release -> Arguments.of(release, Way.MIGRATE)),
+                Stream.of(Way.values()).map(way -> Arguments.of(FORMAT_5, way)));
     }
 
     @ParameterizedTest
-    @MethodSource("eachReleaseAndEachWay")
+    @MethodSource("theOldestAndTheNewestReleases")
     void all_waiting_work_takes_effect_once_and_in_order(String release, Way way) throws Exception {
         var sql = upgraded(release, way);
 
@@ -116,7 +119,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4})
+    @ValueSource(strings = {FORMAT_2, FORMAT_5})
     void streams_and_projections_continue(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
 
@@ -133,7 +136,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4})
+    @ValueSource(strings = {FORMAT_2, FORMAT_5})
     void tags_snapshots_and_personal_data_read_back(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
 
@@ -154,7 +157,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4})
+    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4, FORMAT_5})
     void contract_files_still_describe_their_records(String release) {
         var contracts = ContractFolder.at(Dumps.file(release, "contracts"));
 
@@ -163,9 +166,10 @@ class ReleasedDataTest {
         assertThat(contracts.versions("wallet.charged")).hasSize(1);
     }
 
-    @Test
-    void waiting_sagas_continue_at_their_event_or_their_time() throws Exception {
-        var sql = upgraded(FORMAT_4, Way.MIGRATE);
+    @ParameterizedTest
+    @ValueSource(strings = FORMAT_5)
+    void waiting_sagas_continue_at_their_event_or_their_time(String release) throws Exception {
+        var sql = upgraded(release, Way.MIGRATE);
         var sagas = "select key || ' ' || status from tidings.saga where name = 'customs'";
 
         try (var tidings = application().build()) {
@@ -187,7 +191,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_3, FORMAT_4})
+    @ValueSource(strings = {FORMAT_3, FORMAT_5})
     void a_bulk_job_missed_ticks_and_messages_with_a_context_continue(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
         // The dump grows older than the retention of these rows.
@@ -209,6 +213,43 @@ class ReleasedDataTest {
 
         assertThat(sql.texts("select why || ': ' || count from tidings.operator_audit order by id"))
                 .containsExactly("a repair: 1", "repaired: 1", "the scales work again: 2");
+    }
+
+    /** Another release may repeat the work of this one after a restore. */
+    @Test
+    void each_kind_of_work_has_the_stable_ids_that_the_release_computed() throws Exception {
+        dumps.empty();
+        pool.setJdbcUrl(dumps.jdbcUrl());
+
+        assertThat(new StableWork(new Sql(pool)).run())
+                .containsExactlyElementsOf(Files.readAllLines(Dumps.file(FORMAT_5, StableWork.FILE)));
+    }
+
+    @Nested
+    @org.junit.jupiter.api.Tag("release-versions")
+    class TheReleasesBetween {
+
+        @ParameterizedTest
+        @ValueSource(strings = {FORMAT_3, FORMAT_4})
+        void continue_their_streams_and_projections(String release) throws Exception {
+            streams_and_projections_continue(release);
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {FORMAT_3, FORMAT_4})
+        void keep_their_tags_snapshots_and_personal_data(String release) throws Exception {
+            tags_snapshots_and_personal_data_read_back(release);
+        }
+
+        @Test
+        void continue_their_waiting_sagas() throws Exception {
+            waiting_sagas_continue_at_their_event_or_their_time(FORMAT_4);
+        }
+
+        @Test
+        void continue_their_bulk_job_and_ticks() throws Exception {
+            a_bulk_job_missed_ticks_and_messages_with_a_context_continue(FORMAT_4);
+        }
     }
 
     private Sql upgraded(String release, Way way) throws Exception {

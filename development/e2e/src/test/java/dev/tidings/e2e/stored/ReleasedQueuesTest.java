@@ -1,21 +1,31 @@
 package dev.tidings.e2e.stored;
 
 import static dev.tidings.e2e.stored.Dumps.FORMAT_4;
+import static dev.tidings.e2e.stored.Dumps.FORMAT_5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.Tidings;
 import dev.tidings.Trouble;
 import dev.tidings.e2e.stored.Yard.Shunted;
-import dev.tidings.spi.Broker;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.archive.Audit;
+import dev.tidings.operations.archive.Fate;
+import dev.tidings.operations.archive.Repair;
+import dev.tidings.operations.services.Answers;
+import dev.tidings.postgres.PostgresStore;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The current version empties the queues of a release's service that has died. {@link QueueWriter} fills them. */
 @Tag("faults")
@@ -32,6 +42,19 @@ class ReleasedQueuesTest {
             "asked: coupled",
             "planned: coupled");
 
+    private static final List<String> WEIGHINGS = List.of(
+            "hopper: 1 2 3 4",
+            "hopper-ticket: 1 2 3 4",
+            "flatcar: 1 2 3 4",
+            "flatcar-ticket: 1 2 3 4",
+            "caboose: 1",
+            "caboose-ticket: 1");
+
+    private static final String LOSE_A_TICKET = """
+        delete from public.effect where what = 'caboose-ticket 1';
+        delete from tidings.inbox i using tidings.archive a
+         where a.type = 'ticket.printed' and a.subject = 'caboose' and i.id = a.message_id""";
+
     @AutoClose
     private static Dumps dumps;
 
@@ -47,56 +70,97 @@ class ReleasedQueuesTest {
 
     @Test
     void messages_that_wait_in_postgresql_take_effect_once_and_in_order(@TempDir Path directory) throws Exception {
-        assertContinues(FORMAT_4, Transport.POSTGRES, directory);
+        assertContinuesWithItsArchiveAndItsMove(FORMAT_5, Transport.POSTGRES, directory);
     }
 
     @Test
     @Tag("rabbitmq")
     void messages_that_wait_in_rabbitmq_take_effect_once_and_in_order(@TempDir Path directory) throws Exception {
-        assertContinues(FORMAT_4, Transport.RABBITMQ, directory);
+        assertContinuesWithItsArchiveAndItsMove(FORMAT_5, Transport.RABBITMQ, directory);
     }
 
     @Test
     void messages_that_wait_in_kafka_take_effect_once_and_in_order(@TempDir Path directory) throws Exception {
-        assertContinues(FORMAT_4, Transport.KAFKA, directory);
+        assertContinuesWithItsArchiveAndItsMove(FORMAT_5, Transport.KAFKA, directory);
     }
 
-    private void assertContinues(String release, Transport transport, Path directory) throws Exception {
-        dumps.restoreCompressed(transport.file(release, ".sql.gz"));
-        pool.setJdbcUrl(dumps.jdbcUrl());
+    @ParameterizedTest
+    @EnumSource
+    @Tag("rabbitmq")
+    @Tag("release-versions")
+    void so_do_the_messages_of_format_4(Transport transport, @TempDir Path directory) throws Exception {
         try (var server = transport.start(directory)) {
-            server.restore(transport.file(release, ".json"));
-            publishByTheReleasesBindings(transport.connect(server.address(), pool));
-            handleAll(transport.connect(server.address(), pool));
+            restore(FORMAT_4, transport, server);
+            publishByTheReleasesBindings(Yard.on(pool, transport.connect(server.address(), pool)));
+            handleAll(Yard.on(pool, transport.connect(server.address(), pool)), EACH_ONCE);
+        }
+    }
+
+    private void assertContinuesWithItsArchiveAndItsMove(String release, Transport transport, Path directory)
+            throws Exception {
+        var effects = Stream.concat(EACH_ONCE.stream(), WEIGHINGS.stream()).toList();
+
+        try (var server = transport.start(directory)) {
+            restore(release, transport, server);
+            assertThat(sql.count("tidings.service_binding where is_leaving")).isPositive();
+            loseATicketAndRepairItFromTheArchive();
+            publishByTheReleasesBindings(
+                    Weighbridge.archiveIn(Yard.on(pool, transport.connect(server.address(), pool))));
+            handleAll(
+                    new Weighbridge(false).afterTheRename(Yard.on(pool, transport.connect(server.address(), pool))),
+                    effects);
         }
 
-        assertThat(sql.texts(ReleasedDataTest.EFFECTS)).containsExactlyInAnyOrderElementsOf(EACH_ONCE);
-        assertThat(sql.count("tidings.unhandled")).isZero();
+        assertThat(sql.count("tidings.service_binding where is_leaving")).isZero();
     }
 
-    private void publishByTheReleasesBindings(Broker broker) {
-        try (var tidings = Yard.on(pool, broker).build()) {
+    private void restore(String release, Transport transport, Transport.Server server) throws Exception {
+        server.restore(transport.file(release, ".json"));
+        dumps.restoreCompressed(transport.file(release, ".sql.gz"), server::withNewIds);
+        pool.setJdbcUrl(dumps.jdbcUrl());
+    }
+
+    private void loseATicketAndRepairItFromTheArchive() throws Exception {
+        PostgresStore.of(pool).migrate();
+        // The dump grows older than the longest retention.
+        sql.run("update tidings.archive_state set retention = interval '100 years'");
+        var service = new Service("yard", pool, "tidings");
+        var services = new Answers<>(List.of(new Answers.Answer<>(service, service)), List.of());
+        assertThat(Audit.of(services, List.of(Weighbridge.TICKETS), null).total(Fate.Column.HANDLED))
+                .isEqualTo(2);
+
+        sql.run(LOSE_A_TICKET);
+
+        assertThat(Repair.of(services, null, Weighbridge.TICKETS, null).run("operator", "a restore", stored -> {}))
+                .isEqualTo(1);
+    }
+
+    private void publishByTheReleasesBindings(Tidings.Builder application) {
+        try (var tidings = application.build()) {
             tidings.start();
             tidings.inTransaction(tx -> tx.publish(new Shunted("tanker", 4)));
             await().until(() -> sql.count("tidings.outbox") == 0);
         }
     }
 
-    private void handleAll(Broker broker) throws SQLException {
+    private void handleAll(Tidings.Builder application, List<String> effects) throws SQLException {
         try (var tidings = new Yard(effect -> false)
-                .handlersIn(Yard.on(pool, broker))
+                .handlersIn(application)
                 .saga(Yard.saga())
                 .build()) {
             tidings.start();
             await().untilAsserted(() ->
-                    assertThat(sql.texts(ReleasedDataTest.EFFECTS)).containsAll(EACH_ONCE));
+                    assertThat(sql.texts(ReleasedDataTest.EFFECTS)).containsAll(effects));
             await().until(() -> sql.count("tidings.saga where status = 'COMPLETED'") == 3);
             await().until(() -> sql.count("tidings.unhandled") == 0);
-            assertThat(sql.count("tidings.service_bindings() where not is_used or renamed_from is not null"))
-                    .as("differences from the release's record")
-                    .isZero();
+            await("no differences from the release's record")
+                    .until(() ->
+                            sql.count("tidings.service_bindings() where not is_used or renamed_from is not null") == 0);
             await().untilAsserted(() ->
                     assertThat(tidings.troubles()).extracting(Trouble::code).isSubsetOf("replicas-few"));
         }
+
+        assertThat(sql.texts(ReleasedDataTest.EFFECTS)).containsExactlyInAnyOrderElementsOf(effects);
+        assertThat(sql.count("tidings.unhandled")).isZero();
     }
 }

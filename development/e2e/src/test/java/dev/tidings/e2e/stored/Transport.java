@@ -24,6 +24,11 @@ enum Transport {
 
         default void restore(Path file) throws Exception {}
 
+        /** Returns the dump of a database, with the ids that {@link #restore} has given to the broker's parts. */
+        default String withNewIds(String dump) {
+            return dump;
+        }
+
         @Override
         default void close() {}
     }

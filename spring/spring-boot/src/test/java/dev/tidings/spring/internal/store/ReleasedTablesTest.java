@@ -29,7 +29,7 @@ class ReleasedTablesTest {
     final Harbour harbour = new Harbour();
 
     @ParameterizedTest
-    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e", "6f414867"})
+    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e", "6f414867", "18ddc02a"})
     void startup_upgrades_the_tables_of_a_release(String release) throws IOException {
         restore(release);
 

@@ -1,0 +1,175 @@
+package dev.tidings.e2e.stored;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.tidings.Command;
+import dev.tidings.CommandType;
+import dev.tidings.EventType;
+import dev.tidings.MessageHandler;
+import dev.tidings.PublishOptions;
+import dev.tidings.ReplyType;
+import dev.tidings.Subject;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.Transaction;
+import dev.tidings.eventstore.ExpectedVersion;
+import dev.tidings.eventstore.Projection;
+import dev.tidings.eventstore.StreamId;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.postgres.PostgresBroker;
+import dev.tidings.postgres.PostgresStore;
+import dev.tidings.saga.Outcome;
+import dev.tidings.saga.Saga;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Each kind of work that has stable ids, with fixed causes. {@code compatibility/README.md} says how to run it. */
+final class StableWork {
+
+    static final String FILE = "stable-ids.txt";
+
+    private static final Duration CENTURY = Duration.ofDays(36_500);
+
+    /** The effects of one order. The saga of a refused order has three more. */
+    private static final int EFFECTS = 14;
+
+    @EventType("mint.ordered")
+    record Ordered(@Subject String order) {}
+
+    @EventType("mint.booked")
+    record Booked(@Subject String order) {}
+
+    @EventType("mint.noted")
+    record Noted(@Subject String order, String by) {}
+
+    @CommandType("mint.strike")
+    record Strike(@Subject String order, String step) implements Command<Struck> {}
+
+    @ReplyType("mint.struck")
+    record Struck() {}
+
+    private final Sql sql;
+
+    StableWork(Sql sql) {
+        this.sql = sql;
+    }
+
+    /** @param arguments the JDBC URL of an empty database, and the release's commit */
+    public static void main(String[] arguments) throws Exception {
+        Files.write(Dumps.file(arguments[1], FILE), new StableWork(Sql.at(arguments[0])).run());
+    }
+
+    /** Returns a line for each id: the order, the work, and the id. */
+    List<String> run() throws SQLException {
+        sql.run("create table public.effect (what text not null, at bigserial)");
+        try (var before = application(Subscription.of("first-name")).build()) {
+            before.start();
+        }
+        var running = new AtomicReference<Tidings>();
+        try (var tidings = workIn(application(Subscription.of("second-name").formerly("first-name")), running)
+                .build()) {
+            running.set(tidings);
+            tidings.start();
+            tidings.inTransaction(tx -> {
+                tx.publish(new Ordered("timed"), PublishOptions.none().id("01900000-0000-7abc-8000-000000000001"));
+                tx.publish(new Ordered("refused"), PublishOptions.none().id("order-7"));
+            });
+            await().until(() -> sql.count("public.effect") >= 2 * EFFECTS + 3);
+        }
+        return sql.texts("""
+            select what collate "C" from public.effect union all select key || ' saga ' || id from tidings.saga order by 1""");
+    }
+
+    private Tidings.Builder application(Subscription renamed) {
+        return Tidings.builder()
+                .source("urn:tidings:mint")
+                .broker(PostgresBroker.of(sql.dataSource()))
+                .format(CloudEventsJson.format())
+                .store(PostgresStore.of(sql.dataSource()).migrate())
+                .inboxRetention(CENTURY)
+                .archive(Duration.ofDays(365))
+                .subscribe(renamed.on(Ordered.class, noting("renamed-queue")));
+    }
+
+    private static Tidings.Builder workIn(Tidings.Builder application, AtomicReference<Tidings> running) {
+        var handler = Subscription.of("handler").on(Ordered.class, (message, tx) -> {
+            var order = message.data().order();
+            tx.publishAll(List.of(new Noted(order, "handler"), new Noted(order, "handler-again")));
+            tx.schedule(Duration.ofMillis(1), new Noted(order, "schedule"));
+            running.get()
+                    .events()
+                    .append(tx, StreamId.of("order", order), ExpectedVersion.any(), List.of(new Booked(order)));
+        });
+        var projection = Projection.named("ledger").on(Booked.class, (event, tx) -> {
+            Depot.write(tx, event.data().order() + " append " + event.message().id());
+            tx.publish(new Noted(event.data().order(), "projection"));
+        });
+        var witness = Subscription.of("witness").on(Noted.class, (message, tx) -> {
+            Depot.write(tx, message.data().order() + " " + message.data().by() + " " + message.id());
+        });
+        return application
+                .subscribe(handler)
+                .subscribe(Subscription.of("batches").batched(8).on(Ordered.class, noting("batch")))
+                .subscribe(participant())
+                .subscribe(witness)
+                .project(projection)
+                .saga(saga());
+    }
+
+    private static MessageHandler<Ordered> noting(String by) {
+        return (message, tx) -> tx.publish(new Noted(message.data().order(), by));
+    }
+
+    private static Subscription participant() {
+        return Subscription.of("press")
+                .answerWithIntent(
+                        Strike.class,
+                        (message, tx) -> {
+                            if (!message.data().step().equals("melt")) note(tx, message.data(), "intent-");
+                        },
+                        (message, tx) -> {
+                            var strike = message.data();
+                            if (!strike.step().equals("test"))
+                                Depot.write(tx, strike.order() + " command-" + strike.step() + " " + message.id());
+                            note(tx, strike, "participant-");
+                            return new Struck();
+                        });
+    }
+
+    private static void note(Transaction tx, Strike strike, String work) {
+        tx.publish(new Noted(strike.order(), work + strike.step()));
+    }
+
+    private static Saga<Ordered> saga() {
+        return Saga.named("coin", 1, Ordered.class)
+                .startedBy(Ordered.class, Ordered::order, ordered -> ordered)
+                .local(
+                        "weigh",
+                        (s, tx) -> {
+                            tx.publish(new Noted(s.order(), "local-step"));
+                            return s;
+                        },
+                        (s, tx) -> {
+                            tx.publish(new Noted(s.order(), "local-undo"));
+                            return s;
+                        })
+                .step(
+                        "strike",
+                        Strike.class,
+                        s -> new Strike(s.order(), "strike"),
+                        step -> step.timeout(CENTURY).compensation(Strike.class, s -> new Strike(s.order(), "melt")))
+                .step(
+                        "test",
+                        Strike.class,
+                        s -> new Strike(s.order(), "test"),
+                        step -> step.timeout(CENTURY)
+                                .onReply((s, reply) ->
+                                        s.order().equals("refused") ? Outcome.fail(s, "too light") : Outcome.proceed(s))
+                                .readOnly())
+                .completedBy(Noted.class, s -> new Noted(s.order(), "saga-end"))
+                .compensatedBy(Noted.class, (s, reason) -> new Noted(s.order(), "saga-end"));
+    }
+}
