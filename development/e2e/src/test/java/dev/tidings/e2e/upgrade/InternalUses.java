@@ -32,7 +32,7 @@ final class InternalUses {
 
     /** Uses that the compiler cannot see: files of the repository, rules about classes, and names in strings. */
     private static final Pattern IN_TEXT = Pattern.compile(
-            "Path\\.of\\(\"\\.\\.|src/main|target/classes|com\\.tngtech\\.archunit|\"dev\\.tidings[\\w.]*\\.(internal|shop)");
+            "Checkout\\.|Path\\.of\\(\"\\.\\.|src/main|target/classes|com\\.tngtech\\.archunit|\"dev\\.tidings[\\w.]*\\.(internal|shop)");
 
     private final JavacTask compiler;
     private final Trees trees;

@@ -24,7 +24,7 @@ class PreviousReleaseTest {
         ReleasedTests.run(
                 "second-tier",
                 "-Dtests.excluded=!faults | ${tests.release}",
-                "--projects=spring-boot-starter,spring-boot-test,cli",
+                "--projects=spring/spring-boot,spring/spring-boot-test,operator/cli",
                 "--also-make");
     }
 }

@@ -66,12 +66,18 @@ class RehearsalTest {
     @Test
     @Tag("release-versions")
     void an_upgrade_may_skip_a_release() throws Exception {
-        upgradeAndRollBack(Release.THIRD);
+        upgradeAndRollBack(Release.FOURTH);
     }
 
     @Test
     @Tag("release-versions")
     void an_upgrade_may_skip_two_releases() throws Exception {
+        upgradeAndRollBack(Release.THIRD);
+    }
+
+    @Test
+    @Tag("release-versions")
+    void an_upgrade_may_skip_three_releases() throws Exception {
         upgradeAndRollBack(Release.SECOND);
     }
 

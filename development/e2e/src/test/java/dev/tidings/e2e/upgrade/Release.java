@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /**
  * A release, built from the git history into {@code target/releases}. Later runs reuse the build.
  *
- * @param modules the modules that the tests need
+ * @param modules the folders of the modules that the tests need
  */
 record Release(String name, String commit, List<String> modules) {
 
@@ -41,16 +41,21 @@ record Release(String name, String commit, List<String> modules) {
 
     static final Release THIRD = new Release("preview-3", "afad1c8e", OF_A_SERVICE);
 
-    /** The newest release. It runs on the same tables too. */
-    static final Release PREVIOUS =
+    static final Release FOURTH =
             new Release("preview-4", "6f414867", List.of("core", "json", "rabbitmq", "postgres", "kafka"));
+
+    /** The newest release. It runs on the same tables too. */
+    static final Release PREVIOUS = new Release(
+            "preview-5",
+            "18ddc02a",
+            List.of("library/core", "adapters/json", "adapters/rabbitmq", "adapters/postgres", "adapters/kafka"));
 
     /** Builds the release unless it is built. Without its commit, skips the test or, if releases are required, fails. */
     void build() throws IOException, InterruptedException {
         var lock = Files.createDirectories(BUILDS).resolve(name + ".lock");
         try (var channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.lock(); // tests run in several JVMs
-            var built = directory().resolve("built-" + String.join("-", modules));
+            var built = directory().resolve("built-" + String.join("-", modules).replace('/', '-'));
             if (Files.exists(built)) return;
             var log = BUILDS.resolve(name + ".log");
             unpack(directory(), log);
@@ -100,9 +105,12 @@ record Release(String name, String commit, List<String> modules) {
     /** Returns the jars that a service needs, with the dependencies in the versions of this release. */
     List<String> jars() throws IOException {
         var byName = new TreeMap<Path, String>();
-        for (var module : OF_A_SERVICE)
-            for (var jar : Tools.files(directory().resolve(module).resolve("target"), ".jar"))
+        for (var module : modules) {
+            var folder = directory().resolve(module);
+            if (OF_A_SERVICE.stream().noneMatch(folder::endsWith)) continue;
+            for (var jar : Tools.files(folder.resolve("target"), ".jar"))
                 byName.putIfAbsent(jar.getFileName(), jar.toString());
+        }
         return List.copyOf(byName.values());
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.springframework.util.FileSystemUtils;
@@ -30,8 +31,13 @@ final class ReleasedTests {
     private static final Path EXCLUDES = WORK.resolve("excludes.txt");
     private static final Path EXCEPTIONS = Checkout.ROOT.resolve("compatibility/corrected-tests.txt");
 
-    /** Internal classes that start servers for the tests. They count as sources of the tests. */
-    private static final String FIXTURES = "dev/tidings/testkit/internal/process";
+    /** By module, the packages that only serve tests. They count as sources of the tests. */
+    private static final Map<String, String> FIXTURES = Map.of(
+            "library/testkit", "dev/tidings/testkit/internal/process",
+            "development/fixtures", "dev/tidings/fixtures");
+
+    /** Modules without a Java API whose tests act as a user does. */
+    private static final List<String> PROGRAMS = List.of("cli", "e2e", "spring-boot-dev");
 
     private ReleasedTests() {}
 
@@ -42,18 +48,19 @@ final class ReleasedTests {
                 CHECKOUT,
                 Tools.REPOSITORY,
                 log,
-                "--projects=!benchmarks",
+                "--projects=!development/benchmarks",
                 "-Dmdep.outputFile=target/class-path",
                 "compile",
                 "dependency:build-classpath");
         var api = new HashSet<String>();
         for (var file : Tools.files(CHECKOUT, "/api.txt")) api.addAll(all("(?m)^public [^.]* (dev[\\w.]+)", file));
-        var modules = all("(?m)^    <module>(?!bom|kafka-server)(.+)<", CHECKOUT.resolve("pom.xml"));
+        var modules =
+                all("(?m)^    <module>(?!library/bom|development/kafka-server)(.+)<", CHECKOUT.resolve("pom.xml"));
         for (var module : modules) selectTests(CHECKOUT.resolve(module), api);
         for (var module : modules) useCurrentJar(module);
         for (var pom : Tools.files(CHECKOUT, "/pom.xml"))
             replace(pom, "(tidings-parent</artifactId>\\s*<version>)[^<]+", "$1" + BuiltArtifacts.version());
-        leaveOut("bom");
+        leaveOut("library/bom");
         applyExceptions();
         BuiltArtifacts.installWithToolIn(REPOSITORY);
     }
@@ -89,7 +96,7 @@ final class ReleasedTests {
     }
 
     private static void selectTests(Path module, Set<String> api) throws IOException {
-        if (!Files.exists(module.resolve("api.txt")) && !module.endsWith("cli") && !module.endsWith("e2e")) {
+        if (!Files.exists(module.resolve("api.txt")) && PROGRAMS.stream().noneMatch(module::endsWith)) {
             FileSystemUtils.deleteRecursively(module.resolve("src/test"));
             return;
         }
@@ -97,9 +104,13 @@ final class ReleasedTests {
         var classPath = module.resolve("target/classes")
                 + File.pathSeparator
                 + Files.readString(module.resolve("target/class-path"));
-        if (classPath.contains(CHECKOUT.resolve("testkit").toString()))
-            FileSystemUtils.copyRecursively(
-                    CHECKOUT.resolve("testkit/src/main/java/" + FIXTURES), tests.resolve(FIXTURES));
+        for (var fixtures : FIXTURES.entrySet()) {
+            var owner = CHECKOUT.resolve(fixtures.getKey());
+            if (classPath.contains(owner.toString()))
+                FileSystemUtils.copyRecursively(
+                        owner.resolve("src/main/java").resolve(fixtures.getValue()),
+                        tests.resolve(fixtures.getValue()));
+        }
         for (var use :
                 InternalUses.in(Tools.files(tests, ".java"), classPath, api).entrySet()) {
             Files.delete(use.getKey());
@@ -113,11 +124,12 @@ final class ReleasedTests {
         var directory = CHECKOUT.resolve(module);
         FileSystemUtils.deleteRecursively(directory.resolve("src/main"));
         FileSystemUtils.deleteRecursively(directory.resolve("target"));
-        var artifact = "<artifactId>tidings-" + module + "</artifactId>";
-        if (!Files.readString(CHECKOUT.resolve("bom/pom.xml")).contains(artifact)) return;
+        var name = directory.getFileName();
+        var artifact = "<artifactId>tidings-" + name + "</artifactId>";
+        if (!Files.readString(CHECKOUT.resolve("library/bom/pom.xml")).contains(artifact)) return;
         if (!Files.exists(directory.resolve("src/test"))) leaveOut(module);
         var pom = directory.resolve("pom.xml");
-        replace(pom, artifact, "<artifactId>tests-of-" + module + "</artifactId>");
+        replace(pom, artifact, "<artifactId>tests-of-" + name + "</artifactId>");
         replace(
                 pom,
                 "(?m)^  <dependencies>",
