@@ -83,6 +83,11 @@ final class TypeDeclaration {
     }
 
     private static TypeDeclaration of(Class<?> dataClass) {
+        if (dataClass == Void.class)
+            throw invalid(
+                    dataClass,
+                    "is no reply. Send a Command<Void>, and handle it with on(…) or @Subscribe. For answer(…), a request"
+                            + " or a saga, give the command a reply: a record with @ReplyType");
         if (!dataClass.isRecord())
             throw invalid(
                     dataClass,

@@ -2,6 +2,7 @@ package dev.tidings.spring.internal.messaging;
 
 import static java.util.Comparator.comparing;
 
+import dev.tidings.Command;
 import dev.tidings.internal.consumer.Subtypes;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageType.Kind;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.springframework.core.ResolvableType;
 
 /** The messages that this application sends and receives. */
 public final class ApplicationMessages {
@@ -34,16 +36,18 @@ public final class ApplicationMessages {
         all.addAll(handled);
         for (var type : eventClasses.all()) all.add(type.javaClass());
         this.types = eventClasses.resolve(all);
-        var answers = new HashSet<String>();
+        var answers = new HashSet<Class<?>>();
         for (var type : Subtypes.including(types, handled).all()) {
             received.add(type.name());
-            if (type.kind() == Kind.COMMAND)
-                for (var answer : MessageTypes.of(MessageTypes.repliesTo(type.dataClass()))
-                        .all()) answers.add(answer.name());
+            // The reply need not be a message type: a handler for Command<Void> sends none.
+            var reply = ResolvableType.forClass(Command.class, type.javaClass()).resolveGeneric(0);
+            if (type.kind() == Kind.COMMAND && reply != null) answers.add(reply);
         }
         // A reply to another service's command returns to a saga of this application.
         for (var type : types.all())
-            if (type.kind() == Kind.REPLY && !answers.contains(type.name())) received.add(type.name());
+            if (type.kind() == Kind.REPLY
+                    && answers.stream().noneMatch(each -> each.isAssignableFrom(type.javaClass())))
+                received.add(type.name());
     }
 
     public List<MessageType> sent() {
