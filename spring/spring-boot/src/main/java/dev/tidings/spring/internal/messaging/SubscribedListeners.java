@@ -2,7 +2,6 @@ package dev.tidings.spring.internal.messaging;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.spring.Subscribe;
@@ -24,33 +23,39 @@ import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
  * Turns off the {@code @EventListener} of a {@link Subscribe} method. With {@code tidings.spring-events}, the method
- * would get each event twice: from Spring, and from its queue.
+ * would get each event twice: from Spring, and from its queue. A listener that the queue cannot replace stays on.
  */
 record SubscribedListeners(BeanFactory beans) implements EventListenerFactory, Ordered {
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
     @Override
     public boolean supportsMethod(Method method) {
-        return AnnotatedElementUtils.hasAnnotation(method, Subscribe.class)
-                && method.getParameterCount() == 1
-                && !List.of(List.class, Message.class).contains(method.getParameterTypes()[0])
-                && local().noneMatch(type -> type.isAssignableFrom(method.getParameterTypes()[0]));
+        if (!AnnotatedElementUtils.hasAnnotation(method, Subscribe.class) || method.getParameterCount() != 1)
+            return false;
+        var taken = method.getParameterTypes()[0];
+        if (taken == List.class || taken == Message.class || local().anyMatch(type -> type.isAssignableFrom(taken)))
+            return false;
+        if (!isSelective(method) && local().noneMatch(taken::isAssignableFrom)) return true;
+        log.warn(
+                "@Subscribe method {}.{} is also a listener of Spring, which stays on for its condition, its phase or"
+                        + " tidings.local-events. Its queue brings each committed event, so an event that comes both ways takes"
+                        + " effect twice. Move the listener's annotation to a method of its own, or remove it",
+                method.getDeclaringClass().getName(),
+                method.getName());
+        return false;
+    }
+
+    private static boolean isSelective(Method method) {
+        var listener = requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class));
+        var phased = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
+        return !listener.condition().isEmpty()
+                || (phased != null && !phased.phase().name().endsWith("_COMMIT"));
     }
 
     @Override
     public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
         var name = type.getName() + "." + method.getName();
-        if (local().anyMatch(method.getParameterTypes()[0]::isAssignableFrom))
-            throw new ConfigurationException(
-                    "@Subscribe method " + name + " is also an event listener, so it would get"
-                            + " published events twice. Give the classes of tidings.local-events a listener method of their own.");
-        var listener = requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class));
         var phased = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
-        if (!listener.condition().isEmpty()
-                || (phased != null && !phased.phase().name().endsWith("_COMMIT")))
-            throw new ConfigurationException(
-                    "@Subscribe method " + name + " gets each committed event, whatever the condition"
-                            + " or the phase of its listener annotation says. Remove one of the two annotations.");
         // Spring Modulith's documents list only the events of listeners.
         if (phased != null || !ClassPath.has("org.springframework.modulith.ApplicationModule"))
             log.warn(

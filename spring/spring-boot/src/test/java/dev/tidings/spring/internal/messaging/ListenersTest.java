@@ -3,16 +3,21 @@ package dev.tidings.spring.internal.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Publisher;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Fleet.LogWritten;
+import dev.tidings.spring.Fleet.ShipArrived;
+import dev.tidings.spring.Fleet.ShipLost;
 import dev.tidings.spring.Fleet.ShipSighted;
+import dev.tidings.spring.Fleet.VoyageEnded;
 import dev.tidings.spring.Harbour;
 import dev.tidings.spring.ProgramRunner;
 import dev.tidings.spring.Subscribe;
 import dev.tidings.spring.internal.transaction.Ledger;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +36,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -59,7 +65,7 @@ class ListenersTest {
                     assertThat(harbour.entriesAfterAll(database))
                             .hasSize(autoCommits ? 5 : 0)
                             .containsExactlyInAnyOrderElementsOf(database.berths());
-                    assertThat(log).contains("REQUIRES_NEW").doesNotContain("or call");
+                    assertThat(log).contains("REQUIRES_NEW").doesNotContain("or call", "manager that is no bean");
                 });
     }
 
@@ -140,14 +146,47 @@ class ListenersTest {
         assertThat(log).doesNotContain("tidings.spring-events");
     }
 
-    @Test
-    void a_handler_with_a_listeners_condition_is_refused_or_without_the_setting_reported(CapturedOutput log) {
-        var application = harbour.application().withBean(WithCondition.class);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_handler_with_a_listeners_condition_is_reported(boolean hasSpringEvents, CapturedOutput log) {
+        harbour.application()
+                .withBean(WithCondition.class)
+                .withPropertyValues("tidings.spring-events=" + hasSpringEvents)
+                .run(context -> assertThat(context).hasNotFailed());
 
-        application
+        assertThat(log).containsOnlyOnce("WithCondition.on is also a listener");
+    }
+
+    @Test
+    void a_handler_also_listens_to_rollbacks(CapturedOutput log) {
+        application()
                 .withPropertyValues("tidings.spring-events=true")
-                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("whatever the condition"));
-        application.run(context -> assertThat(log).contains("WithCondition.on is also a listener"));
+                .withBean(Evicting.class)
+                .run(context -> {
+                    context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                        context.publishEvent(new LogWritten("rolled back"));
+                        status.setRollbackOnly();
+                    });
+                    raiseFive(context, LogWritten::new);
+
+                    var evicted = context.getBean(Evicting.class).keys;
+                    await().untilAsserted(() -> assertThat(evicted).hasSize(6).contains("rolled back"));
+                    assertThat(log).contains("Evicting.on is also a listener");
+                });
+    }
+
+    @Test
+    void a_handler_for_a_parent_also_listens_to_a_local_subtype(CapturedOutput log) {
+        application()
+                .withPropertyValues("tidings.spring-events=true", "tidings.local-events=" + ShipLost.class.getName())
+                .withBean(OfVoyages.class)
+                .run(context -> {
+                    raiseFive(context, ShipLost::new);
+                    harbour.publish(new ShipArrived("Argo"));
+
+                    await().untilAsserted(() -> assertThat(database.berths()).hasSize(6));
+                    assertThat(log).contains("OfVoyages.on is also a listener");
+                });
     }
 
     @Test
@@ -210,6 +249,24 @@ class ListenersTest {
         @Subscribe(queue = QUEUE)
         @EventListener(condition = "false")
         void on(LogWritten written) {}
+    }
+
+    static class Evicting {
+        final List<String> keys = new CopyOnWriteArrayList<>();
+
+        @Subscribe(queue = QUEUE)
+        @TransactionalEventListener(phase = TransactionPhase.AFTER_ROLLBACK)
+        void on(LogWritten written) {
+            keys.add(written.entry());
+        }
+    }
+
+    record OfVoyages(Berths berths) {
+        @Subscribe(queue = "voyages.queue")
+        @EventListener
+        void on(VoyageEnded voyage) {
+            berths.insert(voyage.name());
+        }
     }
 
     record StillListener(Berths berths) {
