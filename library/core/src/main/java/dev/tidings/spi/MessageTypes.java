@@ -169,6 +169,8 @@ public final class MessageTypes {
         boolean isAnnotated =
                 Stream.of(EventType.class, CommandType.class, ReplyType.class).anyMatch(dataClass::isAnnotationPresent);
         var unknown = dataClass.getName() + " is not registered. ";
+        if (Collection.class.isAssignableFrom(dataClass))
+            return new ConfigurationException(unknown + "To publish its elements, call publishAll.");
         if (isAnnotated) return new ConfigurationException(unknown + Advice.register(name));
         var declaration = Advice.either(
                 "with Tidings.builder().event(EventClass.of(" + name + ".class, name)).", "in tidings.events.");

@@ -18,13 +18,15 @@ public final class Advice {
     public static String addStore() {
         return either(
                 "Add one: Tidings.builder().store(…).",
-                "Add spring-boot-starter-jdbc, set spring.datasource.url, and leave tidings.store.enabled on.");
+                "Add spring-boot-starter-jdbc, set spring.datasource.url, and leave tidings.store.enabled on."
+                        + " If you have, this context has no DataSource: a test or an exclusion may leave out DataSourceAutoConfiguration.");
     }
 
     /** @param type the simple name of an annotated record */
     public static String register(String type) {
         return either(
                 "Add it with Tidings.builder().types(" + type + ".class).",
-                "Put it below the application's package, or list all packages with messages in tidings.scan-packages.");
+                "Put it below the application's package, or list all packages with messages in tidings.scan-packages."
+                        + " That property replaces the application's package. A test needs it if it does not start the @SpringBootApplication.");
     }
 }

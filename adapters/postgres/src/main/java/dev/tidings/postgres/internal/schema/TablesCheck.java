@@ -62,7 +62,8 @@ public final class TablesCheck {
         if (missing.size() == StoreTables.ALL.size())
             throw new MissingTablesException("There are no tables of Tidings in schema " + schema.name()
                     + ". Call PostgresStore.migrate(), run the SQL that `./tidings schema --schema " + schema.name()
-                    + "` prints, or configure the schema that has the tables.");
+                    + "` prints, or configure the schema that has the tables. If you have migrated already,"
+                    + " that went to another database or schema.");
         requireUsage(connection);
         requireFirstName(connection);
         requireRights(connection);

@@ -79,9 +79,8 @@ record KafkaSettings(Map<String, Object> producer, Map<String, Object> consumer,
     private void requireOneCluster() {
         var key = "spring.kafka.bootstrap-servers";
         if (!admin.containsKey(SERVERS))
-            throw new InvalidPropertyException(
+            throw InvalidPropertyException.notSet(
                     key,
-                    "is not set",
                     "Set it to nodes of the cluster, such as localhost:9092. The environment variable is"
                             + " SPRING_KAFKA_BOOTSTRAP_SERVERS." + Containers.advice("kafka"));
         if (Collections.disjoint(serversOf(producer), serversOf(consumer)))

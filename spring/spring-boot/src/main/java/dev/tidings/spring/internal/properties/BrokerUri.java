@@ -17,9 +17,8 @@ public final class BrokerUri {
     /** Returns the address. There is no default, because its password would end up in production. */
     public static RabbitAddress required(@Nullable String uri) {
         if (uri == null || uri.isBlank())
-            throw new InvalidPropertyException(
+            throw InvalidPropertyException.notSet(
                     URI_KEY,
-                    "is not set",
                     URI_REMEDY + " Or set spring.rabbitmq.host and its credentials."
                             + Containers.advice("rabbitmq")
                             + " To run without RabbitMQ, set tidings.broker.type=postgres or kafka.");

@@ -22,6 +22,7 @@ import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -132,6 +133,8 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
             manager.commit(status);
             return result;
         } catch (RuntimeException e) {
+            if (e instanceof UnexpectedRollbackException)
+                throw new UnexpectedRollbackException(e.getMessage() + "." + TransactionAdvice.ON_ROLLBACK_ONLY, e);
             var first = connection == null ? null : connection.failureOfHeld();
             if (first instanceof RuntimeException ofWrite) throw ofWrite;
             if (first != null && DatabaseOutage.asUnconfirmed(first) instanceof UnconfirmedException unknown)

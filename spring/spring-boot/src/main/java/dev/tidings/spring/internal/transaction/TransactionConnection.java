@@ -190,7 +190,7 @@ public final class TransactionConnection extends TrackedConnection implements Co
         return () -> {
             throw new IllegalStateException(
                     "The transaction of this thread belongs to another DataSource than the tables of Tidings."
-                            + " Publish in a transaction of the DataSource of Tidings.");
+                            + " Publish in a transaction of the DataSource of Tidings. " + TransactionAdvice.ON_BATCH);
         };
     }
 

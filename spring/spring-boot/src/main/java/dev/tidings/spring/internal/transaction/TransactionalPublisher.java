@@ -80,7 +80,8 @@ public final class TransactionalPublisher implements Transaction, UsedKeys.Holde
                     TransactionSynchronizationManager.getResourceMap().values())
                 if (resource instanceof ResourceHolderSupport holder && holder.isRollbackOnly())
                     throw new UnexpectedRollbackException(
-                            "the handler returned, but a call within it marked the transaction rollback-only");
+                            "the handler returned, but a call within it marked the transaction rollback-only."
+                                    + TransactionAdvice.ON_ROLLBACK_ONLY);
         };
     }
 
@@ -140,7 +141,7 @@ public final class TransactionalPublisher implements Transaction, UsedKeys.Holde
         if (transaction != null) return transaction.connection();
         var connection = transactionFor("connection").connection();
         if (DatabaseOutage.ask(connection::getAutoCommit))
-            throw noTransaction("connection", "."); // an append needs its locks
+            throw noTransaction("connection", false); // an append needs its locks
         return connection;
     }
 
@@ -170,7 +171,7 @@ public final class TransactionalPublisher implements Transaction, UsedKeys.Holde
     private Transaction transactionFor(String call) {
         var transaction = ofThreadOrLate();
         if (transaction != null) return transaction;
-        throw noTransaction(call, ".");
+        throw noTransaction(call, false);
     }
 
     private Publisher publisherOf(Object published) {
@@ -178,33 +179,13 @@ public final class TransactionalPublisher implements Transaction, UsedKeys.Holde
         if (transaction != null) return transaction;
         var publisher = direct.get();
         if (publisher != null) return publisher;
-        throw noTransaction(
-                "publish " + nameOf(published), ", or call Tidings.publisher() to publish without a transaction.");
+        throw noTransaction("publish " + nameOf(published), true);
     }
 
-    private static IllegalStateException noTransaction(String call, String end) {
+    private static IllegalStateException noTransaction(String call, boolean mayBeDirect) {
         return new IllegalStateException(call
-                + ": this thread has no transaction that can write, so the message cannot be stored. " + advice(end));
-    }
-
-    /** After the end of a transaction, a method with the default propagation still joins it. */
-    private static String advice(String end) {
-        var current = SpringTransaction.ofThread();
-        if (current == null
-                ? TransactionSynchronizationManager.isActualTransactionActive() || hasEndedTransaction()
-                : current.isCommitting())
-            return LateMessages.ADVICE + ", with all its writes. Tidings.publisher() fits only if it writes nothing.";
-        return "Make the method @Transactional"
-                + (TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? " without readOnly" : "") + end
-                + " A @TransactionalEventListener needs propagation = REQUIRES_NEW.";
-    }
-
-    /** The end of a method that has joined an ended transaction clears Spring's flag, but not the resources. */
-    private static boolean hasEndedTransaction() {
-        return !TransactionSynchronizationManager.isSynchronizationActive()
-                && TransactionSynchronizationManager.getResourceMap().values().stream()
-                        .anyMatch(each ->
-                                each instanceof ResourceHolderSupport holder && holder.isSynchronizedWithTransaction());
+                + ": this thread has no transaction that can write, so the message cannot be stored. "
+                + TransactionAdvice.forThread(mayBeDirect));
     }
 
     /** Returns only types, because data does not belong in an exception. */
