@@ -214,6 +214,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: a service with another database takes messages from {{ $labels.messaging_destination_name }}"
           action: "Run ./tidings doctor. It names the other service, and says how to give one of them its own queue."
+      - alert: TidingsRiskySetup
+        expr: max by (job) (tidings_trouble{code="risky-setup"})
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: its setup can lose values or messages, or change their order"
+          action: "Run ./tidings doctor. It names the setting and the remedy."
       - alert: TidingsHandlersStuck
         expr: max by (job, instance, messaging_destination_name) (tidings_trouble{code="handlers-stuck"})
         for: 1m

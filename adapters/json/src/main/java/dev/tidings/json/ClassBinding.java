@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Message;
+import dev.tidings.Trouble;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.json.internal.values.Refusals;
 import dev.tidings.spi.InvalidMessageException;
@@ -12,6 +13,7 @@ import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageTypes;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -78,11 +80,10 @@ final class ClassBinding {
                         + Refusals.unreadable(e, parser, limits).getMessage());
             }
         }
-        var fault = readBack.faultOf(
+        readBack.check(
                 message.data(),
                 body,
                 requireNonNull(types.named(message.type())).javaClass());
-        if (fault != null) throw new IllegalArgumentException(message.type() + ": " + fault);
         return body;
     }
 
@@ -98,14 +99,17 @@ final class ClassBinding {
                     Reason.INVALID_DATA, "the data does not fit " + type.getSimpleName() + ": " + described(e));
         }
         if (event == null) throw new InvalidMessageException(Reason.INVALID_DATA, place + " is null");
-        var loss = lost.in(event, json);
-        if (loss != null) throw new InvalidMessageException(Reason.INVALID_DATA, loss);
+        var refusal = lost.check(event, json);
+        if (refusal != null) throw new InvalidMessageException(Reason.INVALID_DATA, refusal);
         return type.cast(event);
+    }
+
+    List<Trouble> troubles() {
+        return lost.troubles();
     }
 
     /** Jackson reports a class without a usable constructor only when it reads an object. */
     void requireReadable(Class<?> type) {
-        readBack.markHandled(type);
         if (isOnlyParent(type)) return;
         try {
             mapper.reader().read(new byte[] {'{', '}'}, type);

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the first published values of each event class again. A changed property is only reported, because other
- * programs may read the JSON with other classes. A value is refused if a subscription of this service would refuse it.
- * Thread-safe.
+ * programs may read the JSON with other classes. Thread-safe.
  */
 final class ClassReadBack {
 
@@ -23,7 +22,6 @@ final class ClassReadBack {
 
     private final EventMapper mapper;
     private final LostValues lost;
-    private final Set<Class<?>> handled = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, Integer> passed = new ConcurrentHashMap<>();
 
     ClassReadBack(EventMapper mapper, LostValues lost) {
@@ -31,34 +29,14 @@ final class ClassReadBack {
         this.lost = lost;
     }
 
-    void markHandled(Class<?> declared) {
-        handled.add(declared);
-    }
-
-    /** Returns why the event must be refused, or null. */
-    @Nullable
-    String faultOf(Object event, byte[] json, Class<?> declared) {
-        if (passed.getOrDefault(event.getClass(), 0) >= FIRST_VALUES) return null;
-        var fault = compared(event, json, declared);
-        if (fault == null) passed.merge(event.getClass(), 1, Integer::sum);
-        return fault;
-    }
-
-    private @Nullable String compared(Object event, byte[] json, Class<?> declared) {
+    void check(Object event, byte[] json, Class<?> declared) {
+        if (passed.getOrDefault(event.getClass(), 0) >= FIRST_VALUES) return;
+        passed.merge(event.getClass(), 1, Integer::sum);
         try {
-            var read = mapper.reader().read(json, declared);
-            var loss = read != null && isHandledByName(declared) ? lost.in(read, json) : null;
-            if (loss == null) differs(event, read, Collections.newSetFromMap(new IdentityHashMap<>()));
-            return loss;
+            differs(event, mapper.reader().read(json, declared), Collections.newSetFromMap(new IdentityHashMap<>()));
         } catch (Exception e) {
-            return null; // the class is only written, or its subscriber fails with this exception too
+            // The class is only written, or its subscriber fails with this exception too.
         }
-    }
-
-    /** A subclass may reach only its parent's handler, and be meant for other programs. They must still get it. */
-    private boolean isHandledByName(Class<?> declared) {
-        return handled.contains(declared)
-                && handled.stream().noneMatch(each -> each != declared && each.isAssignableFrom(declared));
     }
 
     /** Reports the innermost fields that differ. Returns true for a difference that the caller must report. */

@@ -3,6 +3,7 @@ package dev.tidings.json;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.TidingsException;
+import dev.tidings.Trouble;
 import dev.tidings.Upcaster;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.json.internal.values.LongNumbers;
@@ -18,6 +19,7 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PersonalCipher;
 import dev.tidings.spi.UnknownTypeException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -203,6 +205,12 @@ final class CloudEventsFormat implements MessageFormat {
 
     JsonMapper dataMapper() {
         return binding.mapper();
+    }
+
+    @Override
+    public List<Trouble> formatTroubles() {
+        var classes = messages.classes();
+        return classes == null ? List.of() : classes.troubles();
     }
 
     @Override

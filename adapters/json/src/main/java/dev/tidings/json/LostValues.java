@@ -2,6 +2,8 @@ package dev.tidings.json;
 
 import static dev.tidings.json.ClassField.isEmpty;
 
+import dev.tidings.Trouble;
+import dev.tidings.internal.trouble.TroubleKind;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,6 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Only the mapper knows its aliases, mix-ins and conversions. So if a field does not plainly hold the value of its
  * member, the mapper reads that object again: without the member, and with other spellings of its name.
+ *
+ * <p>A loss is only reported, because a handler may not need it. A message is refused if the mapper has other names
+ * for its members and gets none of its values: the handler would have an empty object.
  */
 final class LostValues {
 
@@ -36,8 +41,12 @@ final class LostValues {
     private final Map<Member, Integer> passed = new ConcurrentHashMap<>();
     private final Set<Member> losing = ConcurrentHashMap.newKeySet();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
+    private final Map<Member, Loss> known = new ConcurrentHashMap<>();
 
     private record Member(Class<?> owner, String name) {}
+
+    /** @param text has the remedy, and neither a value nor a key of a map */
+    private record Loss(ClassField field, String text, boolean hasOtherName) {}
 
     LostValues(EventMapper mapper, JsonFactory factory) {
         this.mapper = mapper;
@@ -46,46 +55,96 @@ final class LostValues {
                 .build();
     }
 
-    /** Returns the first loss and its remedy, or null. The text has no value and no key of a map. */
+    /** Reports the lost values of an event. Returns why its message must be refused, or null. */
     @Nullable
-    String in(Object event, byte[] json) {
+    String check(Object event, byte[] json) {
         try {
-            return below(event, plain.readValue(json, Object.class));
+            var given = plain.readValue(json, Object.class);
+            var refusal = new Search(true).refusalOf(event, given);
+            return refusal == null ? null : new Search(false).refusalOf(event, given);
         } catch (RuntimeException e) {
             return null; // the application's mapper has accepted this JSON, and nothing shows a loss
         }
     }
 
-    private @Nullable String below(@Nullable Object read, @Nullable Object json) {
-        if (read instanceof Object[] array) return below(Arrays.asList(array), json);
-        String loss = null;
-        if (read instanceof Collection<?> all && json instanceof List<?> elements) {
-            var given = elements.iterator();
-            for (var each : all) if (loss == null && given.hasNext()) loss = below(each, given.next());
-        } else if (read instanceof Map<?, ?> all && json instanceof Map<?, ?> members) {
-            for (var each : all.entrySet())
-                if (loss == null) loss = below(each.getValue(), members.get(String.valueOf(each.getKey())));
-        } else if (read != null && json instanceof Map<?, ?> members) {
-            for (var name : members.keySet()) if (loss == null) loss = ofMember(read, members, (String) name);
-        }
-        return loss;
+    List<Trouble> troubles() {
+        return known.values().stream()
+                .map(loss -> TroubleKind.RISKY_SETUP.at(loss.field().toString(), 1, loss.text()))
+                .distinct()
+                .toList();
     }
 
-    private @Nullable String ofMember(Object owner, Map<?, ?> members, String name) {
-        var field = ClassField.of(owner.getClass()).get(name);
-        var given = members.get(name);
-        if (field == null && given instanceof List<?> list && !list.isEmpty()) checkGetter(owner, name);
-        if (field == null || given == null) return null;
-        var value = field.in(owner);
-        if (holds(value, given)) return null;
-        var loss = below(value, given);
-        var member = new Member(owner.getClass(), name);
-        if (loss != null || (passed.getOrDefault(member, 0) >= TRIALS && !losing.contains(member))) return loss;
-        if (field.spellings().stream().filter(members::containsKey).count() > 1) return null;
-        loss = new Trial(owner, field, members, name).loss();
-        if (loss == null) passed.merge(member, 1, Integer::sum);
-        else losing.add(member);
-        return loss;
+    private static int valuesIn(@Nullable Object json) {
+        return switch (json) {
+            case null -> 0;
+            case Map<?, ?> members -> valuesIn(members.values());
+            case Collection<?> all ->
+                all.stream().mapToInt(LostValues::valuesIn).sum();
+            default -> 1;
+        };
+    }
+
+    /** Compares one event with its JSON. */
+    private final class Search {
+
+        private final boolean trustsKnown;
+        private int lostValues;
+        private @Nullable Loss byName;
+
+        /** @param trustsKnown spares the trials of a member that was lost before, although its value may be the default */
+        Search(boolean trustsKnown) {
+            this.trustsKnown = trustsKnown;
+        }
+
+        @Nullable
+        String refusalOf(Object event, @Nullable Object json) {
+            below(event, json);
+            return byName != null && lostValues == valuesIn(json) ? byName.text() : null;
+        }
+
+        private void below(@Nullable Object read, @Nullable Object json) {
+            if (read instanceof Object[] array) {
+                below(Arrays.asList(array), json);
+            } else if (read instanceof Collection<?> all && json instanceof List<?> elements) {
+                var given = elements.iterator();
+                for (var each : all) if (given.hasNext()) below(each, given.next());
+            } else if (read instanceof Map<?, ?> all && json instanceof Map<?, ?> members) {
+                for (var each : all.entrySet()) below(each.getValue(), members.get(String.valueOf(each.getKey())));
+            } else if (read != null && json instanceof Map<?, ?> members) {
+                for (var name : members.keySet()) ofMember(read, members, (String) name);
+            }
+        }
+
+        private void ofMember(Object owner, Map<?, ?> members, String name) {
+            var field = ClassField.of(owner.getClass()).get(name);
+            var given = members.get(name);
+            if (field == null && given instanceof List<?> list && !list.isEmpty()) checkGetter(owner, name);
+            if (field == null || given == null) return;
+            var value = field.in(owner);
+            if (holds(value, given)) return;
+            var loss = lossOf(owner, field, members, name);
+            if (loss == null) {
+                below(value, given);
+                return;
+            }
+            lostValues += valuesIn(given);
+            if (byName == null && loss.hasOtherName()) byName = loss;
+        }
+
+        private @Nullable Loss lossOf(Object owner, ClassField field, Map<?, ?> members, String name) {
+            var member = new Member(owner.getClass(), name);
+            if (passed.getOrDefault(member, 0) >= TRIALS && !losing.contains(member)) return null;
+            if (field.spellings().stream().filter(members::containsKey).count() > 1) return null;
+            if (trustsKnown && known.containsKey(member)) return known.get(member);
+            var loss = new Trial(owner, field, members, name).loss();
+            if (loss == null) {
+                passed.merge(member, 1, Integer::sum);
+                return null;
+            }
+            losing.add(member);
+            if (known.putIfAbsent(member, loss) == null) log.warn("the mapper loses a value: {}", loss.text());
+            return loss;
+        }
     }
 
     /** Jackson 2 fills a list through its getter, whatever the name of its field. Jackson 3 does not. */
@@ -151,7 +210,7 @@ final class LostValues {
         }
 
         @Nullable
-        String loss() {
+        Loss loss() {
             try {
                 return isSkipped() ? ofSkipped() : null;
             } catch (Exception e) {
@@ -176,12 +235,16 @@ final class LostValues {
                     .anyMatch(each -> each.in(owner) instanceof Map<?, ?> map && map.containsKey(name));
         }
 
-        private @Nullable String ofSkipped() throws Exception {
+        private @Nullable Loss ofSkipped() throws Exception {
             for (var spelling : field.spellings())
                 if (isReadAs(spelling))
-                    return field + " would lose its value: the JSON has " + name + ", but the mapper reads " + spelling
-                            + ". Add @JsonAlias(\"" + name + "\"), or @JsonIgnoreProperties(\"" + name
-                            + "\") if you do not need it";
+                    return new Loss(
+                            field,
+                            field + " does not get its value: the JSON has " + name + ", but the mapper reads "
+                                    + spelling
+                                    + ". Add @JsonAlias(\"" + name + "\"), or @JsonIgnoreProperties(\"" + name
+                                    + "\") if you do not need it",
+                            true);
             var value = field.in(owner);
             var written = written(owner);
             var shown = field.spellings().stream().filter(written::containsKey).findFirst();
@@ -192,9 +255,12 @@ final class LostValues {
             boolean isUnset = isEmpty(value)
                     || ((value instanceof UUID || value instanceof String) && !areSame(value, valueAs(name)));
             if (isUnset && shown.isPresent() && !field.mayBeConverted())
-                return field + " would lose its value, because the mapper writes " + shown.get()
-                        + " but does not set it." + " Add @JsonProperty(\"" + shown.get()
-                        + "\") to the field, or to its builder's method";
+                return new Loss(
+                        field,
+                        field + " does not get its value, because the mapper writes " + shown.get()
+                                + " but does not set it." + " Add @JsonProperty(\"" + shown.get()
+                                + "\") to the field, or to its builder's method",
+                        false);
             report(field);
             return null;
         }

@@ -8,11 +8,11 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
-import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.internal.consumer.QueueIdentity;
+import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.micrometer.TidingsMetrics;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.memory.InMemoryBroker;
-import dev.tidings.testkit.rabbit.FreePort;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
@@ -33,9 +33,8 @@ class ChangedStartTest {
 
     @Test
     void a_name_that_was_edited_without_formerly_is_refused_while_the_old_queue_is_at_work() {
-        var edited = bank.booking(Subscription.of("edited.queue"), Paid.class, Refunded.class);
-        var first = bank.start(old);
-        bank.execute("update {schema}.service_binding set origins = '{dev/tidings/e2e/change/ChangedStartTest.class}'");
+        var edited = literal(bank.on("b", Paid.class, Refunded.class));
+        var first = bank.start(literal(old));
         var line = ".formerly(\"" + bank.queue("a") + "\")";
 
         assertThatThrownBy(() -> bank.start(edited)).hasMessageContaining(line);
@@ -46,6 +45,22 @@ class ChangedStartTest {
 
         bank.start(edited.formerly(bank.queue("a")));
         bank.awaitEachOnce();
+    }
+
+    /** Declares the queue as the starter does for a literal in an annotation. */
+    private static Subscription literal(Subscription subscription) {
+        return QueueSubscription.from(subscription)
+                .namedIn(new QueueIdentity.Origin("Payments.class", (path, queue) -> false));
+    }
+
+    @Test
+    void a_name_in_the_code_may_differ_by_host_whatever_preview_5_has_recorded() {
+        bank.start(old);
+        bank.execute("update {schema}.service_binding set origins = '{dev/tidings/e2e/change/ChangedStartTest.class}'");
+
+        var other = bank.start(bank.booking(Subscription.of("edited.queue"), Paid.class));
+
+        assertThat(Bank.awaitTrouble(other, "queue-renamed")).contains("[edited.queue].formerly: " + bank.queue("a"));
     }
 
     @Test
@@ -60,16 +75,37 @@ class ChangedStartTest {
     }
 
     @Test
-    void a_second_transport_is_refused_while_the_first_instance_runs() {
+    void a_service_reads_from_two_transports_with_one_store_and_is_reported_once_it_publishes() {
+        var memory = InMemoryBroker.create();
         var first = bank.start(old);
+        var second = bank.start(bank.builder().broker(memory.connect()), old);
+
+        bank.publish(1);
+        try (var till =
+                bank.builder().source("urn:test:till").broker(memory.connect()).build()) {
+            till.start();
+            till.publisher().publish(new Paid("account-1", 100));
+        }
+
+        await().untilAsserted(() -> assertThat(bank.bookings()).containsExactlyInAnyOrder(0, 100));
+        assertThat(second.troubles()).noneMatch(each -> each.code().equals("risky-setup"));
+
+        second.inTransaction(tx -> tx.publish(new Paid("account-1", 101)));
+        assertThat(Bank.awaitTrouble(second, "risky-setup")).contains("postgresql");
+        first.close();
+        await().until(() ->
+                second.troubles().stream().noneMatch(each -> each.code().equals("risky-setup")));
+    }
+
+    @Test
+    void work_does_not_move_while_another_transport_uses_the_store() {
+        bank.start(old);
+        var heir = bank.on("b", Paid.class, Refunded.class).formerly(bank.queue("a"));
 
         assertThatThrownBy(() ->
-                        bank.start(bank.builder().broker(KafkaBroker.of("127.0.0.1:" + FreePort.take(), "bank"))))
+                        bank.start(bank.builder().broker(InMemoryBroker.create().connect()), heir))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContainingAll("with postgresql", "would use kafka");
-
-        first.close();
-        bank.start(bank.builder().broker(InMemoryBroker.create().connect()));
+                .hasMessageContaining("with postgresql");
     }
 
     @Test
@@ -97,16 +133,6 @@ class ChangedStartTest {
                         registry.find("tidings.subscription.expected").gauges())
                 .map(Gauge::value)
                 .containsExactlyInAnyOrder(0.0, 1.0));
-    }
-
-    @Test
-    void a_queue_that_is_renamed_with_its_class_is_reported_while_the_old_version_runs() {
-        bank.start(old);
-        bank.execute("update {schema}.service_binding set origins = '{gone/Payments.class}'");
-
-        var next = bank.start(bank.booking(Subscription.of("billing.queue"), Paid.class));
-
-        assertThat(Bank.awaitTrouble(next, "queue-renamed")).contains("[billing.queue].formerly: " + bank.queue("a"));
     }
 
     @Test

@@ -10,16 +10,11 @@ import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
-import dev.tidings.internal.consumer.QueueIdentity;
-import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.postgres.PostgresStore;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -82,26 +77,16 @@ class WiderChangeTest {
     }
 
     @Test
-    void two_programs_with_an_application_yml_each_are_no_rename() {
-        bank.start(configured("a"));
+    void two_running_services_with_one_store_are_no_rename() {
+        bank.start(bank.on("a", Paid.class));
 
-        try (var other = withOtherSource(configured("b"))) {
+        try (var other = withOtherSource(bank.on("b", Paid.class))) {
             other.start();
             bank.publish(1);
 
             await().until(() -> bank.bookings().size() == 2);
             assertThat(other.troubles()).noneMatch(each -> each.code().equals("queue-renamed"));
         }
-    }
-
-    private Subscription configured(String queue) {
-        var file = new QueueIdentity.Origin("application.yml", new ClassLoader() {
-            @Override
-            public InputStream getResourceAsStream(String name) {
-                return new ByteArrayInputStream(("queue: " + bank.queue(queue)).getBytes(StandardCharsets.UTF_8));
-            }
-        });
-        return bank.booking(QueueSubscription.of(bank.queue(queue)).namedIn(file), Paid.class);
     }
 
     private Tidings withOtherSource(Subscription subscription) {

@@ -7,6 +7,7 @@ import static dev.tidings.e2e.classes.Service.handling;
 import static dev.tidings.e2e.classes.Service.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
@@ -16,13 +17,18 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.tidings.EventClass;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.spi.InvalidMessageException;
+import dev.tidings.testkit.memory.InMemoryBroker;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -76,7 +82,23 @@ class ClassValuesTest {
     }
 
     @Test
-    void each_lost_value_is_refused_however_many_messages_came_before() {
+    void a_message_of_which_other_values_arrive_is_handled_with_one_report() {
+        var boot = handling(Order.class, BOOT_4);
+        warnings.take();
+
+        for (int i = 0; i < 100; i++)
+            assertThat(((Order) boot.read("{\"orderId\":\"o-1\",\"total_cents\":1990}")).orderId)
+                    .isEqualTo("o-1");
+
+        assertThat(warnings.take())
+                .singleElement()
+                .asString()
+                .contains("Order.totalCents", "@JsonAlias(\"total_cents\")")
+                .doesNotContain("1990");
+    }
+
+    @Test
+    void each_message_that_loses_all_values_is_refused_however_many_messages_came_before() {
         var boot = handling(Order.class, BOOT_4);
         for (int i = 0; i < 100; i++) boot.read("{\"orderId\":\"o-1\",\"total_cents\":0}");
 
@@ -137,13 +159,12 @@ class ClassValuesTest {
     }
 
     @Test
-    void a_service_cannot_publish_a_value_that_its_own_handler_would_lose() {
+    void a_service_publishes_and_handles_a_value_that_it_loses_with_a_report() {
         var service = handling(Basket.class, OWN);
 
-        for (int i = 0; i < 100; i++)
-            assertThatThrownBy(() -> service.write(new Basket()))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("Basket.eventId");
+        for (int i = 0; i < 100; i++) service.read(service.write(new Basket()));
+
+        assertThat(warnings.take().toString()).contains("Basket.eventId").containsOnlyOnce("loses");
     }
 
     @Test
@@ -176,14 +197,48 @@ class ClassValuesTest {
     }
 
     @Test
-    void a_getter_without_a_setter_is_refused_until_its_field_has_the_advised_name() {
+    void a_getter_without_a_setter_is_reported_until_its_field_has_the_advised_name() {
         var json = "{\"eventId\":\"" + new UUID(1, 2) + "\",\"paid\":true}";
 
-        assertRefused(handling(Invoice.class, OWN), json, "Invoice.isPaid", "@JsonProperty(\"paid\")");
+        handling(Invoice.class, OWN).read(json);
+        assertThat(warnings.take()).singleElement().asString().contains("Invoice.isPaid", "@JsonProperty(\"paid\")");
         var read = (AdvisedInvoice) handling(AdvisedInvoice.class, OWN).read(json);
 
         assertThat(read.eventId).isEqualTo(new UUID(1, 2));
         assertThat(read.isPaid()).isTrue();
+        assertThat(warnings.take()).isEmpty();
+    }
+
+    public static class Ticket {
+        public int number;
+        private boolean isUrgent;
+
+        public boolean isUrgent() {
+            return isUrgent;
+        }
+    }
+
+    @Test
+    void a_service_whose_handler_does_not_need_a_lost_value_works_and_has_a_trouble() {
+        var handled = new CopyOnWriteArrayList<Integer>();
+        var ticket = new Ticket();
+        ticket.number = 7;
+        ticket.isUrgent = true;
+        try (var tidings = Tidings.builder()
+                .source("urn:test:desk")
+                .broker(InMemoryBroker.create().connect())
+                .format(OWN.format())
+                .event(EventClass.of(Ticket.class, "ticket.opened"))
+                .subscribe(
+                        Subscription.of("desk").on(Ticket.class, (message, tx) -> handled.add(message.data().number)))
+                .build()) {
+            tidings.start();
+
+            tidings.publisher().publish(ticket);
+
+            await().until(() -> handled.contains(7));
+            assertThat(tidings.troubles().toString()).contains("risky-setup", "Ticket.isUrgent");
+        }
     }
 
     public static class Total {
@@ -272,6 +327,7 @@ class ClassValuesTest {
         for (int i = 0; i < 20; i++) boot.read("{\"paid_in\":\"EUR\"}");
 
         assertRefused(boot, "{\"paid_in\":\"USD\"}", "Payment.paidIn");
+        assertThat(boot.read("{\"paid_in\":\"EUR\"}")).isInstanceOf(Payment.class);
     }
 
     public static class Cart {

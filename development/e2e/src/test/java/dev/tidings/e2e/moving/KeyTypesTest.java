@@ -1,12 +1,10 @@
 package dev.tidings.e2e.moving;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.acme.Gift;
 import com.acme.Order;
-import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
 import dev.tidings.Tidings;
 import java.math.BigDecimal;
@@ -57,19 +55,19 @@ class KeyTypesTest {
 
     @Test
     @Tag("release-large")
-    void the_messages_of_a_service_that_contradicts_another_wait_until_one_is_corrected() {
+    void a_service_that_contradicts_another_keeps_its_keys_and_is_reported_until_one_is_corrected() {
         topic.start("sales", application -> application.event(orders("int")));
         var marketing = topic.start("marketing", application -> application.event(orders("long")));
 
         marketing.inTransaction(tx -> tx.publish(new Order(7, BigDecimal.ONE)));
-        await().untilAsserted(() ->
-                assertThat(marketing.troubles().toString()).contains("sales has declared kafka-key-type=int"));
-        topic.start("sales", application -> application.event(orders("long")));
 
         assertThat(topic.records(1, new LongDeserializer(), new StringDeserializer())
                         .getFirst()
                         .key())
                 .isEqualTo(7);
+        assertThat(marketing.troubles().toString()).contains("risky-setup", "sales has declared kafka-key-type=int");
+        topic.start("sales", application -> application.event(orders("long")));
+        await().untilAsserted(() -> assertThat(marketing.troubles().toString()).doesNotContain("risky-setup"));
     }
 
     @Test
@@ -100,10 +98,17 @@ class KeyTypesTest {
     }
 
     @Test
-    void two_key_types_for_one_topic_fail_the_start() {
-        assertThatThrownBy(() -> topic.start(
-                        application -> application.event(orders("long")).event(gifts.header("kafka-key-type", "int"))))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContainingAll(topic.name(), "com.acme.Order", "com.acme.Gift");
+    void two_classes_keep_their_own_key_types_on_one_topic_and_are_reported() {
+        var sales = topic.start(
+                application -> application.event(orders("long")).event(gifts.header("kafka-key-type", "int")));
+
+        sales.inTransaction(tx -> tx.publish(new Order(7, BigDecimal.ONE)));
+        sales.inTransaction(tx -> tx.publish(new Gift(8, "ada@example.org")));
+
+        assertThat(topic.records(2, new StringDeserializer(), new StringDeserializer()))
+                .map(each -> each.serializedKeySize())
+                .containsExactlyInAnyOrder(Long.BYTES, Integer.BYTES);
+        assertThat(sales.troubles().toString())
+                .contains("risky-setup", topic.name(), "com.acme.Order", "com.acme.Gift");
     }
 }

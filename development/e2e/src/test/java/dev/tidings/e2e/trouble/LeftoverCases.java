@@ -2,12 +2,16 @@ package dev.tidings.e2e.trouble;
 
 import dev.tidings.EventType;
 import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
+import dev.tidings.postgres.PostgresStore;
+import dev.tidings.testkit.memory.InMemoryBroker;
 import java.util.Map;
 
 /** Troubles after a rollback. Each case ends with its first queue, because an alert would miss that queue for a day. */
@@ -29,7 +33,23 @@ final class LeftoverCases {
                 TroubleKind.QUEUE_LEFT,
                 LeftoverCases::removedSubscription,
                 TroubleKind.BINDING_LEFT,
-                LeftoverCases::removedHandler);
+                LeftoverCases::removedHandler,
+                TroubleKind.RISKY_SETUP,
+                LeftoverCases::secondTransport);
+    }
+
+    private static Remedy secondTransport(Ward ward) throws Exception {
+        ward.start();
+        ward.publish(new UserCreated("ada"));
+        var pool = ward.closeLater(ward.servers().pool(ward.servers().database().port(), 4));
+        var other = ward.closeLater(Tidings.builder()
+                .source("urn:test:" + ward.name())
+                .broker(InMemoryBroker.create().connect())
+                .store(PostgresStore.of(pool, ward.name()))
+                .format(CloudEventsJson.format())
+                .build());
+        other.start();
+        return other::close;
     }
 
     private static Remedy pausedFormerQueue(Ward ward) throws Exception {

@@ -1,7 +1,5 @@
 package dev.tidings.torture.change;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.tidings.Backoff;
 import dev.tidings.EventClass;
 import dev.tidings.Subscription;
@@ -16,13 +14,10 @@ import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
 import dev.tidings.torture.bank.WorkerSettings;
 import dev.tidings.torture.bug.HiddenRecord;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 /** The code of a version. Each handler and each step of the saga records the number of its event. */
@@ -32,6 +27,10 @@ final class Application {
     private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(500))
             .max(Duration.ofSeconds(2))
             .attempts(100);
+
+    /** Each version has the names of its queues as literals in one class. */
+    private static final QueueIdentity.Origin HANDLERS =
+            new QueueIdentity.Origin("Handlers.class", (path, queue) -> false);
 
     private final String service;
     private final Version version;
@@ -74,7 +73,7 @@ final class Application {
 
     private Subscription subscription(Version.Queue queue) {
         Subscription subscription = QueueSubscription.of(queue.name())
-                .namedIn(properties())
+                .namedIn(HANDLERS)
                 .concurrency(2)
                 .retry(BACKOFF);
         if (queue.ordered()) subscription = subscription.ordered();
@@ -87,17 +86,6 @@ final class Application {
                 if (number % FAILS_EVERY == 0 && failed.add(number)) throw new IllegalStateException("stumbled");
             });
         return subscription;
-    }
-
-    /** Returns the file that spells the names of the queues, as the jar of this version would have it. */
-    private QueueIdentity.Origin properties() {
-        var text = version.queues().stream().map(each -> "queue=" + each.name()).collect(Collectors.joining("\n"));
-        return new QueueIdentity.Origin("application.properties", new ClassLoader() {
-            @Override
-            public InputStream getResourceAsStream(String name) {
-                return new ByteArrayInputStream(text.getBytes(UTF_8));
-            }
-        });
     }
 
     /** Each version has its own keys, so no other one can match its events. */

@@ -29,6 +29,7 @@ import dev.tidings.internal.monitoring.QueueAges;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.personal.KeyedFormat;
+import dev.tidings.internal.publish.DeclaredTypes;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
@@ -195,10 +196,15 @@ final class Housekeeping {
     }
 
     private Lookout newLookout(@Nullable SharedQueueWatch sharing) {
+        var declaredTypes = parts.broker().adapterPort(DeclaredTypes.class);
         Supplier<List<Trouble>> ofChanges = () -> {
             var all = new ArrayList<Trouble>();
             if (changes != null) all.addAll(changes.troubles());
             if (sharing != null) all.addAll(sharing.troubles());
+            if (changes != null && !parts.messaging().published().all().isEmpty())
+                all.addAll(changes.troublesOfPublisher());
+            if (declaredTypes != null) all.addAll(declaredTypes.contradictions());
+            all.addAll(parts.format().formatTroubles());
             return all;
         };
         var work = new Lookout.Work(

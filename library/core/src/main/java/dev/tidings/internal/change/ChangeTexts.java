@@ -10,12 +10,17 @@ final class ChangeTexts {
 
     private ChangeTexts() {}
 
-    static String otherTransport(ServicePast.Instance other, String transport) {
+    static String otherTransport(String other, String own) {
+        return "Another instance uses this store with " + other + ", and this one uses " + own
+                + ". They may both read. But they share the outbox, so a published message can take the wrong transport,"
+                + " and be lost there. If the service publishes, set the same transport, or give each transport its own"
+                + " schema. To change the transport, see docs/guide/transports.md.";
+    }
+
+    static String moveBesideOtherTransport(ServicePast.Instance other) {
         return "The instance " + other.name() + " uses this store with " + other.transport()
-                + ", and this one would use "
-                + transport
-                + ". Each would send the other's messages to the wrong place. Set the same transport. To change it,"
-                + " see docs/guide/transports.md. A killed instance counts for half a minute.";
+                + ", so no work can move between queues. Stop it, or remove formerly. A killed instance counts for half"
+                + " a minute.";
     }
 
     static String twoHeirs(Route one, Route other) {

@@ -23,6 +23,7 @@ final class ChangeTroubles {
 
     private final FormerQueues queues;
     private volatile List<Trouble> current = List.of();
+    private volatile List<Trouble> ofPublisher = List.of();
 
     ChangeTroubles(FormerQueues queues) {
         this.queues = queues;
@@ -30,6 +31,23 @@ final class ChangeTroubles {
 
     List<Trouble> current() {
         return current;
+    }
+
+    /** Returns the troubles that count only for an instance that publishes. */
+    List<Trouble> ofPublisher() {
+        return ofPublisher;
+    }
+
+    /** Replaces the report of a second transport. */
+    void updateTransport(Differences differences) {
+        var own = differences.declared().transport();
+        var found = differences.onOtherTransport().stream()
+                .map(other ->
+                        TroubleKind.RISKY_SETUP.at("transport", 1, ChangeTexts.otherTransport(other.transport(), own)))
+                .toList();
+        if (ofPublisher.isEmpty())
+            for (var each : found) log.warn("two transports share a store: {}", LogText.of(each.reason()));
+        ofPublisher = found;
     }
 
     /** Replaces the reports of queues that wait for a move. */
@@ -66,13 +84,14 @@ final class ChangeTroubles {
 
     /** The instances of a service may have different roles, each with its own handlers in the same program. */
     private static boolean isOtherHandler(Differences.Rename rename, Differences differences) {
-        var own = differences.declared().queueOf(rename.route()).origins().keySet();
+        var former = rename.former();
+        return former.isUsed() && (!differences.hasOwnSource(former) || isOtherClass(rename, differences.declared()));
+    }
+
+    private static boolean isOtherClass(Differences.Rename rename, Declaration declared) {
         var theirs = rename.former().origins();
-        var name = rename.former().route().queue();
-        boolean isOtherFile = !own.isEmpty()
-                && Collections.disjoint(own, theirs)
-                && theirs.stream().anyMatch(file -> differences.declared().spells(file, name));
-        return rename.former().isUsed() && (isOtherFile || !differences.hasOwnSource(rename.former()));
+        return Collections.disjoint(declared.queueOf(rename.route()).originPaths(), theirs)
+                && declared.hasLiteral(theirs, rename.former().route().queue());
     }
 
     /** Returns whether a route is still read or holds messages. */

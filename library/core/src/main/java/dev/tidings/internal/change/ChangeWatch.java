@@ -135,6 +135,7 @@ public final class ChangeWatch implements Chore {
         for (int writes = 0; writes < MOST_WRITES; writes++) {
             var differences = own.read();
             if (!isCompared) judge(differences, connect);
+            troubles.updateTransport(differences);
             if (differences.refusal().isEmpty()) link(differences);
             var toHold = new HashSet<>(unread);
             toHold.retainAll(differences.concerned());
@@ -171,7 +172,9 @@ public final class ChangeWatch implements Chore {
         exchanges.note(
                 differences.past(), hasStarted ? List.of() : differences.past().ofEarlierReleases());
         var before = differences.past().transport();
-        if (!before.isEmpty() && !before.equals(own.declared().transport()))
+        if (!before.isEmpty()
+                && !before.equals(own.declared().transport())
+                && differences.onOtherTransport().isEmpty())
             log.warn(
                     "the transport has changed, from={} to={}; messages that still wait on the former one do not arrive",
                     before,
@@ -311,6 +314,11 @@ public final class ChangeWatch implements Chore {
     /** Any thread may call this. */
     public List<Trouble> troubles() {
         return troubles.current();
+    }
+
+    /** Returns the troubles that count only if this instance publishes. Any thread may call this. */
+    public List<Trouble> troublesOfPublisher() {
+        return troubles.ofPublisher();
     }
 
     /** Returns whether a queue's bindings may be recorded now. Any thread may call this. */

@@ -7,32 +7,25 @@ import dev.tidings.internal.consumer.QueueIdentity;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The lasting queues of this version of a service. Immutable. */
-public record Declaration(
-        String source,
-        String transport,
-        Map<String, Queue> queues,
-        Set<Route> routes,
-        Set<QueueIdentity.Origin> files) {
+public record Declaration(String source, String transport, Map<String, Queue> queues, Set<Route> routes) {
 
-    /**
-     * @param formerly as in {@link QueueIdentity}
-     * @param origins the files that spell its name, each with a test for other names
-     */
+    /** The components {@code formerly} and {@code origins} are those of {@link QueueIdentity}. */
     public record Queue(
-            @Nullable String saga,
-            boolean isOnce,
-            @Nullable Set<String> formerly,
-            Map<String, Predicate<String>> origins) {
+            @Nullable String saga, boolean isOnce, @Nullable Set<String> formerly, Set<QueueIdentity.Origin> origins) {
+
+        Set<String> originPaths() {
+            return origins.stream().map(QueueIdentity.Origin::path).collect(Collectors.toSet());
+        }
 
         Set<String> formerQueues() {
             return formerly == null ? Set.of() : formerly;
@@ -48,39 +41,34 @@ public record Declaration(
             URI source, String transport, List<Subscription> subscriptions, List<ServiceRecords.Queue> described) {
         var queues = new TreeMap<String, Queue>();
         var routes = new LinkedHashSet<Route>();
-        var files = new HashMap<QueueIdentity.Origin, Predicate<String>>();
         for (int i = 0; i < subscriptions.size(); i++) {
             var subscription = QueueSubscription.from(subscriptions.get(i));
             var queue = described.get(i);
             if (!queue.isLasting()) continue;
-            var origins = new HashMap<String, Predicate<String>>();
-            for (var origin : subscription.identity().origins()) {
-                var spelling = files.computeIfAbsent(origin, QueueIdentity.Origin::spelling);
-                if (spelling.test(queue.name())) origins.put(origin.path(), spelling);
-            }
             queues.put(
                     queue.name(),
                     new Queue(
                             queue.saga(),
                             subscription.isOnce(),
                             subscription.identity().formerly(),
-                            origins));
+                            subscription.identity().origins()));
             for (var each : queue.bindings())
                 routes.add(new Route(queue.name(), each.type(), each.exchange(), each.routingKey()));
         }
-        return new Declaration(source.toString(), transport, queues, routes, files.keySet());
+        return new Declaration(source.toString(), transport, queues, routes);
     }
 
     Queue queueOf(Route route) {
         return requireNonNull(queues.get(route.queue()));
     }
 
-    /** Returns whether this version still has a file that spells a name. It reads the class path. */
-    boolean spells(String path, String name) {
-        return files.stream()
-                .map(each -> new QueueIdentity.Origin(path, each.loader()))
+    /** Returns whether the program still names a queue in one of these classes, although this instance may lack it. */
+    boolean hasLiteral(Set<String> paths, String name) {
+        return queues.values().stream()
+                .flatMap(queue -> queue.origins().stream())
+                .map(QueueIdentity.Origin::literals)
                 .distinct()
-                .anyMatch(file -> file.spelling().test(name));
+                .anyMatch(literals -> paths.stream().anyMatch(path -> literals.test(path, name)));
     }
 
     boolean has(String queue) {

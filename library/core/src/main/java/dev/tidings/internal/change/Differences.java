@@ -26,7 +26,7 @@ final class Differences {
     /**
      * A route that seems to have changed its queue without saying so.
      *
-     * @param isCertain whether the file that spelled the former name has been edited, or that name is misspelt
+     * @param isCertain whether the literal with the former name has been edited, or that name is misspelt
      */
     record Rename(Route route, Recorded former, boolean isCertain) {}
 
@@ -104,19 +104,24 @@ final class Differences {
 
     /** Returns why this version must not run, whatever the queues hold. */
     Optional<String> refusal() {
-        return otherTransport()
+        return moveBesideOtherTransport()
                 .or(this::twoHeirs)
                 .or(this::twoFormers)
                 .or(this::otherKind)
                 .or(this::dividedKeys);
     }
 
-    private Optional<String> otherTransport() {
+    /** Returns a running instance that uses this store with another transport. */
+    Optional<ServicePast.Instance> onOtherTransport() {
         return past.others().stream()
                 .filter(other ->
                         !other.transport().isEmpty() && !other.transport().equals(declared.transport()))
-                .findFirst()
-                .map(other -> ChangeTexts.otherTransport(other, declared.transport()));
+                .findFirst();
+    }
+
+    /** The record has one binding for both transports, so a move on one would hide the backlog of the other. */
+    private Optional<String> moveBesideOtherTransport() {
+        return onOtherTransport().filter(other -> !leaving().isEmpty()).map(ChangeTexts::moveBesideOtherTransport);
     }
 
     /** Two queues of one family share their inbox entries, so each would skip what the other has handled. */
@@ -208,8 +213,7 @@ final class Differences {
         if (!past.isNew(pair.own())) return wasRenamed(pair);
         boolean continuesAnother = inherited.stream().anyMatch(each -> links.join(each, pair.own()));
         // A computed name may contain that of the service, and change with it.
-        boolean isComputed = former.origins().isEmpty()
-                && declared.queueOf(pair.own()).origins().isEmpty();
+        boolean isComputed = declared.queueOf(pair.own()).origins().isEmpty();
         return !continuesAnother && former.isRecent() && (hasOwnSource(former) || isComputed || isEdited(pair));
     }
 
@@ -217,20 +221,16 @@ final class Differences {
         return recorded.source().equals(declared.source());
     }
 
-    /** Each program has its own application.yml, so only a class is the same file under another source. */
+    /** Another service may have a class of the same name. */
     private boolean isCertain(Pair pair) {
-        if (hasOwnSource(pair.former()) && !unrecordedOf(pair.own()).isEmpty()) return true;
-        return past.isNew(pair.own())
-                && isEdited(pair)
-                && (hasOwnSource(pair.former())
-                        || pair.former().origins().stream().anyMatch(file -> file.endsWith(".class")));
+        return hasOwnSource(pair.former())
+                && (!unrecordedOf(pair.own()).isEmpty() || (past.isNew(pair.own()) && isEdited(pair)));
     }
 
+    /** An instance declares all literals of a class, so this class has lost the handler on the former queue. */
     private boolean isEdited(Pair pair) {
-        var name = pair.old().queue();
-        return declared.queueOf(pair.own()).origins().entrySet().stream()
-                .anyMatch(file -> pair.former().origins().contains(file.getKey())
-                        && (declared.has(name) || !file.getValue().test(name)));
+        return !Collections.disjoint(
+                declared.queueOf(pair.own()).originPaths(), pair.former().origins());
     }
 
     /** Returns the queue to record as the probable former one of a declared route. */

@@ -48,7 +48,7 @@ public final class OwnRecord {
                 .map(route -> new ChangeRecords.Entry(
                         route,
                         declared.queueOf(route).saga(),
-                        declared.queueOf(route).origins().keySet(),
+                        declared.queueOf(route).originPaths(),
                         read.renamedFrom(route, renames)))
                 .toList();
         var self = new ServicePast.Instance(

@@ -25,7 +25,7 @@ public record ServicePast(
     /**
      * A route that may be bound. The function {@code service_bindings} explains the flags.
      *
-     * @param origins the files that spelled the queue's name
+     * @param origins the classes that had the queue's name as a literal. Preview 5 also records other files
      * @param renamedFrom empty, unless the route has probably replaced one of that queue without saying so
      * @param isOfEarlierRelease whether only earlier releases have recorded it
      */

@@ -128,7 +128,7 @@ public final class Inheritance {
             throw new ConfigurationException("The queue is ordered, but this broker has no order between "
                     + String.join(" and ", sources) + ". If it needs no such order, add a handler for the subclass.");
         bindings.check().accept(wider);
-        format.requireReadable(known.resolve(List.of(type.javaClass()))); // last: the format notes the type as handled
+        format.requireReadable(known.resolve(List.of(type.javaClass())));
         return wider;
     }
 

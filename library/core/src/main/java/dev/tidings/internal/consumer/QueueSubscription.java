@@ -69,8 +69,7 @@ public final class QueueSubscription implements Subscription {
 
     /** @throws ConfigurationException if the queue name is invalid */
     public static QueueSubscription of(String queue) {
-        return new QueueSubscription(queue, DeclaredHandlers.NONE, ConsumerSettings.DEFAULT, Reach.DEFAULT)
-                .namedIn(QueueIdentity.Origin.ofCaller());
+        return new QueueSubscription(queue, DeclaredHandlers.NONE, ConsumerSettings.DEFAULT, Reach.DEFAULT);
     }
 
     /** @throws IllegalArgumentException if an application has implemented the interface */
@@ -303,9 +302,9 @@ public final class QueueSubscription implements Subscription {
         return with(new QueueIdentity(null, Set.of(), true));
     }
 
-    /** Adds a file that may spell the queue's name. */
-    public QueueSubscription namedIn(QueueIdentity.Origin file) {
-        return with(new QueueIdentity(null, Set.of(file), false));
+    /** Says that an annotation has the queue's name as a literal, so that each instance of this version has that name. */
+    public QueueSubscription namedIn(QueueIdentity.Origin origin) {
+        return with(new QueueIdentity(null, Set.of(origin), false));
     }
 
     private QueueSubscription with(QueueIdentity more) {

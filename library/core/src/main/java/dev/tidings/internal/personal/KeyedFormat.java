@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
+import dev.tidings.Trouble;
 import dev.tidings.internal.text.Advice;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.IncomingMessage;
@@ -221,6 +222,11 @@ public final class KeyedFormat implements MessageFormat {
         var fetched = new HashMap<UUID, PersonKey>();
         for (var each : stored) fetched.put(each.id(), keys.masters().unwrap(each));
         return fetched;
+    }
+
+    @Override
+    public List<Trouble> formatTroubles() {
+        return format.formatTroubles();
     }
 
     @Override

@@ -1,13 +1,14 @@
 package dev.tidings.internal.publish;
 
+import dev.tidings.Trouble;
 import dev.tidings.spi.MessageTypes;
+import java.util.List;
 
 /** A broker that takes settings from the message types. {@link dev.tidings.spi.Broker#adapterPort} returns it. */
 public interface DeclaredTypes {
-    /**
-     * Takes all types of the application, before the broker starts.
-     *
-     * @throws dev.tidings.ConfigurationException if they contradict each other
-     */
+    /** Takes all types of the application, before the broker starts. */
     void declare(MessageTypes types);
+
+    /** Returns the settings that contradict each other, or those of another service. Asks no server. */
+    List<Trouble> contradictions();
 }

@@ -106,6 +106,7 @@ public enum TroubleKind {
     QUEUE_RENAMED(WARNING, INSTANCE, "A queue seems renamed", faces("renamedQueues", "LeftOver", Page.QUEUE)),
     QUEUE_LEFT(WARNING, INSTANCE, "A queue is left over", faces("leftQueues", "LeftOver", Page.LEFTOVERS)),
     BINDING_LEFT(WARNING, INSTANCE, "A binding is left over", faces("leftBindings", "LeftOver", Page.LEFTOVERS)),
+    RISKY_SETUP(WARNING, INSTANCE, "A setup puts messages at risk", faces("riskySetups", "RiskySetup", Page.FLOW)),
     BROKER_REFUSES(ERROR, INSTANCE, "The broker refuses a service", faces("conditions", "BrokerRefuses", Page.FLOW)),
     BROKER_BLOCKED(ERROR, INSTANCE, "The broker takes no messages", faces("reason", "BrokerBlocked", Page.FLOW)),
     BROKER_DISCONNECTED(

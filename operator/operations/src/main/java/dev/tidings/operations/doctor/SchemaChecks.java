@@ -73,6 +73,7 @@ final class SchemaChecks {
                     QUEUE_RENAMED,
                     QUEUE_LEFT,
                     BINDING_LEFT,
+                    RISKY_SETUP,
                     BROKER_REFUSES,
                     BROKER_BLOCKED,
                     BROKER_DISCONNECTED -> List.of(instances);

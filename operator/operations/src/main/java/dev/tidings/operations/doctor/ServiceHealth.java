@@ -28,7 +28,8 @@ final class ServiceHealth implements Check {
             TroubleKind.QUEUE_MOVING,
             TroubleKind.QUEUE_RENAMED,
             TroubleKind.QUEUE_LEFT,
-            TroubleKind.BINDING_LEFT);
+            TroubleKind.BINDING_LEFT,
+            TroubleKind.RISKY_SETUP);
 
     /** Other details with their own findings. */
     private static final Set<String> EXPECTED = Set.of(

@@ -1,14 +1,17 @@
 package dev.tidings.kafka.internal.cluster;
 
-import dev.tidings.ConfigurationException;
+import dev.tidings.Trouble;
 import dev.tidings.internal.publish.DeclaredTypes;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Topic;
 import dev.tidings.kafka.internal.records.Keys;
 import dev.tidings.spi.MessageTypes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The type of the keys of each topic. One message type declares it, and all others follow, also those of other services
- * and waiting messages. It outlasts its declaration, so a rollback moves no key. Thread-safe.
+ * and waiting messages. It outlasts its declaration, so a rollback moves no key. Declarations that
+ * contradict each other each apply to their own messages, and are reported. Thread-safe.
  *
  * <p>The registry's entry {@code keys TOPIC} has the type, the service that may change it, and the time at which the keys
  * have changed: 0 if the topic was empty.
@@ -24,9 +28,17 @@ import org.slf4j.LoggerFactory;
 public final class KeyTypes implements DeclaredTypes {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
 
+    private static final String CONSEQUENCE =
+            ". A subject that has both types of keys can reach two partitions, and lose its order. Declare one type.";
+
     private final Cluster cluster;
     private final Map<String, String> declared = new ConcurrentHashMap<>();
     private final Set<String> recordedOnce = ConcurrentHashMap.newKeySet();
+
+    /** By topic, for the topics on which the classes of this service disagree. */
+    private final Map<String, String> mixed = new ConcurrentHashMap<>();
+
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     private record Recorded(String type, String service, long changedAt) {}
 
@@ -44,19 +56,42 @@ public final class KeyTypes implements DeclaredTypes {
                 var otherClass = classes.put(topic, each.javaClass().getName());
                 var other = declared.put(topic, type);
                 if (other != null && !other.equals(type))
-                    throw new ConfigurationException(otherClass + " has " + Keys.TYPE + "=" + other + ", but "
-                            + each.javaClass().getName() + " has " + type
-                            + ". One subject would get two partitions of the topic " + topic
-                            + ". Declare the same type for both.");
+                    mixed.putIfAbsent(
+                            topic,
+                            otherClass + " has " + Keys.TYPE + "=" + other + ", but "
+                                    + each.javaClass().getName() + " has " + type);
             }
         }
+        declared.keySet().removeAll(mixed.keySet());
+        mixed.forEach(this::warn);
+    }
+
+    @Override
+    public List<Trouble> contradictions() {
+        var all = new TreeMap<>(mixed);
+        declared.keySet().forEach(topic -> all.compute(topic, (name, none) -> withOtherService(name)));
+        return all.entrySet().stream()
+                .map(each -> TroubleKind.RISKY_SETUP.at(each.getKey(), 1, each.getValue() + CONSEQUENCE))
+                .toList();
+    }
+
+    private @Nullable String withOtherService(String topic) {
+        var own = declared.get(topic);
+        var recorded = recorded(topic);
+        if (own == null || recorded == null || own.equals(recorded.type()) || isOwn(recorded)) return null;
+        return "the service " + recorded.service() + " has declared " + Keys.TYPE + "=" + recorded.type()
+                + ", but this one declares " + own;
+    }
+
+    private void warn(String topic, String contradiction) {
+        if (logged.add(contradiction)) log.warn("two types of keys, topic={}: {}{}", topic, contradiction, CONSEQUENCE);
     }
 
     /** Changes an entry only at the start, so that two versions of a service do not take turns. */
     void record(Topic topic) {
         var type = declared.get(topic.name());
         if (type == null) return;
-        var recorded = recorded(topic);
+        var recorded = recorded(topic.name());
         if (recorded == null) write(topic, Keys.TEXT, type);
         else if (isOwn(recorded) && !recorded.type().equals(type) && !recordedOnce.contains(topic.name()))
             write(topic, recorded.type(), type);
@@ -72,26 +107,22 @@ public final class KeyTypes implements DeclaredTypes {
         log.info("all messages to a topic get keys of one type, topic={} type={}", topic.name(), type);
     }
 
-    /**
-     * Returns null if nobody has declared a type.
-     *
-     * @throws IllegalArgumentException if this service contradicts another
-     */
+    /** Returns null if each message has its own type of key. */
     @Nullable
     String of(Topic topic) {
+        if (mixed.containsKey(topic.name())) return null;
         var own = declared.get(topic.name());
-        var recorded = recorded(topic);
+        var recorded = recorded(topic.name());
         if (recorded == null) return own;
-        if (own != null && !own.equals(recorded.type()) && !isOwn(recorded))
-            throw new IllegalArgumentException("the service " + recorded.service() + " has declared " + Keys.TYPE + "="
-                    + recorded.type() + " for the topic " + topic.name() + ", but this one declares " + own
-                    + ". Correct one of them");
-        return recorded.type();
+        var contradiction = own == null || own.equals(recorded.type()) ? null : withOtherService(topic.name());
+        if (contradiction == null) return recorded.type();
+        warn(topic.name(), contradiction);
+        return own;
     }
 
     /** Returns milliseconds since 1970, or 0 if all records have the same type of key. */
     public long changedAt(Topic topic) {
-        var recorded = recorded(topic);
+        var recorded = recorded(topic.name());
         return recorded == null ? 0 : recorded.changedAt();
     }
 
@@ -99,8 +130,8 @@ public final class KeyTypes implements DeclaredTypes {
         return recorded.service().equals(cluster.layout().service());
     }
 
-    private @Nullable Recorded recorded(Topic topic) {
-        var entry = cluster.registryLog().get("keys " + topic.name());
+    private @Nullable Recorded recorded(String topic) {
+        var entry = cluster.registryLog().get("keys " + topic);
         if (entry == null) return null;
         var words = entry.split(" ", -1);
         return new Recorded(words[0], words[1], Long.parseLong(words[2]));

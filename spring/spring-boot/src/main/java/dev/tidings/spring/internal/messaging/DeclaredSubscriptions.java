@@ -5,7 +5,6 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.MessageHandler;
 import dev.tidings.RawData;
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.QueueIdentity;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.consumer.intake.HandlerKey;
 import dev.tidings.spi.MessageTypes;
@@ -144,11 +143,9 @@ public final class DeclaredSubscriptions {
 
     private static Subscription queueOf(SubscribeMethod method, String queue) {
         try {
-            var origin = QueueIdentity.Origin.of(method.declaringClass());
-            var subscription = QueueSubscription.of(queue).namedIn(origin);
-            if (!queue.equals(method.annotation().queue()))
-                for (var file : List.of("application.yml", "application.yaml", "application.properties"))
-                    subscription = subscription.namedIn(new QueueIdentity.Origin(file, origin.loader()));
+            var subscription = QueueSubscription.of(queue);
+            if (queue.equals(method.annotation().queue()))
+                subscription = subscription.namedIn(QueueLiterals.originOf(method.declaringClass()));
             int asked = method.annotation().concurrency();
             return asked == 0 ? subscription : subscription.concurrency(asked);
         } catch (ConfigurationException e) {

@@ -103,6 +103,7 @@ public final class TidingsHealth {
                     QUEUE_PAUSED,
                     QUEUE_UNCONSUMED,
                     QUEUE_SHARED,
+                    RISKY_SETUP,
                     SNAPSHOT_OLD,
                     REPLICAS_FEW,
                     PARTITIONS_CHANGED,
