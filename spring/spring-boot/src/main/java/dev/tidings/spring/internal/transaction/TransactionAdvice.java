@@ -44,7 +44,7 @@ final class TransactionAdvice {
             return LateMessages.ADVICE + ", with all its writes." + IGNORED + direct;
         if (TransactionSynchronizationManager.isCurrentTransactionReadOnly())
             return "Make the method @Transactional without readOnly. If it is already, it has joined the read-only"
-                    + " transaction of a caller: remove readOnly there.";
+                    + " transaction of a caller: remove readOnly there." + direct;
         return "Make the method @Transactional." + IGNORED
                 + " It does not apply in a constructor or in @PostConstruct: use an ApplicationRunner."
                 + " It does not reach another thread, as with @Async or a parallel stream."
