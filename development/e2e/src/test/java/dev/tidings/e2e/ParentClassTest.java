@@ -434,7 +434,7 @@ class ParentClassTest {
     }
 
     @Test
-    void an_inherited_subclass_that_does_not_read_back_still_reaches_other_programs() {
+    void an_inherited_subclass_that_does_not_read_back_reaches_its_handler_and_other_programs() {
         var settled = new Settled();
         settled.isPaid = true;
         start(Subscription.of("other").onPattern("order.events", "#", noting("raw")));
@@ -442,7 +442,7 @@ class ParentClassTest {
         start(on(OrderEvent.class), ORDER, EventClass.of(Settled.class, "order.settled"))
                 .publish(settled);
 
-        assertSeen("raw RawData");
+        assertSeen("raw RawData", "parent Settled");
     }
 
     @Test
