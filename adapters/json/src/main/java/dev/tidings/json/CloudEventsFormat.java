@@ -110,9 +110,13 @@ final class CloudEventsFormat implements MessageFormat {
     }
 
     private byte[] written(Message<?> message, Form form) {
-        var body = writer.write(message, form);
-        if (message.data() instanceof Record data) messages.written(message.type(), data);
-        return body;
+        try {
+            var body = writer.write(message, form);
+            if (message.data() instanceof Record data) messages.written(message.type(), data);
+            return body;
+        } catch (LinkageError e) {
+            throw JacksonAnnotations.explain(e);
+        }
     }
 
     @Override
@@ -158,9 +162,13 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public String encodeData(Record data) {
-        var text = binding.text(data);
-        readBack.requireStored(data, text, binding.encrypts());
-        return text;
+        try {
+            var text = binding.text(data);
+            readBack.requireStored(data, text, binding.encrypts());
+            return text;
+        } catch (LinkageError e) {
+            throw JacksonAnnotations.explain(e);
+        }
     }
 
     @Override

@@ -53,6 +53,7 @@ public final class CloudEventsJson {
 
     /** Returns the format with these limits for reading and writing. */
     public static MessageFormat with(Limits limits) {
+        JacksonAnnotations.check();
         return with(JsonMapper.builder().build(), limits);
     }
 
@@ -62,6 +63,7 @@ public final class CloudEventsJson {
      * {@code snake_case}, begin with the mapper of {@code MemberNames}, which also reads older data.
      */
     public static MessageFormat with(JsonMapper mapper, Limits limits) {
+        JacksonAnnotations.check();
         return new CloudEventsFormat(requireNonNull(mapper, "mapper"), requireNonNull(limits, "limits"));
     }
 
