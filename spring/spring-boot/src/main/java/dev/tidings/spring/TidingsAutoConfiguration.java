@@ -42,6 +42,7 @@ import dev.tidings.spring.internal.properties.ContextSettings;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
 import dev.tidings.spring.internal.properties.MisspeltKeys;
 import dev.tidings.spring.internal.properties.SubscriptionSettings;
+import dev.tidings.spring.internal.properties.SupportedBoot;
 import dev.tidings.spring.internal.properties.TidingsProperties;
 import dev.tidings.spring.internal.queues.PostgresBrokerConfiguration;
 import dev.tidings.spring.internal.rabbitmq.RabbitBrokerConfiguration;
@@ -69,6 +70,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
@@ -92,6 +94,7 @@ import org.springframework.util.StringUtils;
             "org.springframework.boot.actuate.autoconfigure.opentelemetry.OpenTelemetryAutoConfiguration",
             "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
         })
+@Conditional(SupportedBoot.class)
 @ConditionalOnBooleanProperty(name = "tidings.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(TidingsProperties.class)
 @Import({
