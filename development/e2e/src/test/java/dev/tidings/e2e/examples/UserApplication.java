@@ -27,7 +27,7 @@ final class UserApplication implements AutoCloseable {
                 .directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("TIDINGS_") || name.startsWith("SPRING_"));
+        builder.environment().keySet().removeIf(name -> name.matches("(TIDINGS|SPRING|KUBERNETES)_.*"));
         process = builder.start();
         Watchdog.over(process);
     }

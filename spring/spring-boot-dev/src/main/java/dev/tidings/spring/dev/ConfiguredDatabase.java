@@ -1,7 +1,5 @@
 package dev.tidings.spring.dev;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -29,18 +27,7 @@ final class ConfiguredDatabase {
         if (property != null) return property + " is set";
         var bean = beanIn(context.getBeanFactory());
         if (bean != null) return "the application has the bean " + bean;
-        return isTest || runsInItsProject()
-                ? null
-                : "the application runs from its archive, or outside its project's directory. Set spring.datasource.url";
-    }
-
-    /** Some tools put optional dependencies into an image, where a missing URL must stop the start. */
-    private static boolean runsInItsProject() {
-        var code = String.valueOf(ConfiguredDatabase.class.getResource("ConfiguredDatabase.class"));
-        return !code.contains("BOOT-INF/")
-                && !code.contains("WEB-INF/")
-                && Stream.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
-                        .anyMatch(file -> Files.exists(Path.of(file)));
+        return isTest ? null : Deployment.signIn(context);
     }
 
     static @Nullable String propertyIn(ConfigurableEnvironment environment) {

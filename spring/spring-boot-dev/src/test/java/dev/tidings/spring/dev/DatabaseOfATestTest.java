@@ -8,8 +8,13 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
 
-/** Both tests create the same table, also in the next build. */
-@SpringBootTest(properties = "spring.application.name=harbour")
+/** Both tests create the same table, also in the next build. A build may run on Kubernetes, and with any profile. */
+@SpringBootTest(
+        properties = {
+            "spring.application.name=harbour",
+            "spring.main.cloud-platform=kubernetes",
+            "spring.profiles.active=prod"
+        })
 @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
 class DatabaseOfATestTest {
 

@@ -14,6 +14,8 @@ import dev.tidings.spring.dev.Harbour.ShipSighted;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,10 +27,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -39,6 +44,7 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -48,8 +54,12 @@ class DevelopmentTest {
     private static final String STARTED = "one for development has started";
     private static final String NOWHERE = "jdbc:postgresql://127.0.0.1:1/nowhere";
 
+    /** The build itself may run on Kubernetes. */
+    private static final String NO_PLATFORM = "spring.main.cloud-platform=none";
+
     private static SpringApplicationBuilder application() {
         return new SpringApplicationBuilder(Harbour.class)
+                .properties(NO_PLATFORM)
                 .properties("spring.application.name=harbour", "tidings.subscriptions.[pilot.queue].retry.attempts=1");
     }
 
@@ -135,6 +145,46 @@ class DevelopmentTest {
                                 })),
                 "the application has the bean own",
                 output);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spring.profiles.active=prod, the profile prod is active",
+        "spring.profiles.default=production, the profile production is active",
+        "spring.profiles.include=prod-eu, the profile prod-eu is active",
+        "spring.main.cloud-platform=kubernetes, the application runs on KUBERNETES",
+        "spring.main.cloud-platform=heroku, the application runs on HEROKU"
+    })
+    void no_database_starts_in_production(String property, String reason, CapturedOutput output) {
+        assertStartsNone(application().properties(property), reason, output);
+    }
+
+    /** Boot's extracted layout and a shaded jar both have the application's classes in a plain jar. */
+    @Test
+    void no_database_starts_for_a_jar_in_the_directory_of_its_project(@TempDir Path directory, CapturedOutput output)
+            throws Exception {
+        var source = Files.writeString(
+                directory.resolve("Packaged.java"),
+                "package shipped; @org.springframework.boot.autoconfigure.EnableAutoConfiguration public class Packaged {}");
+        var classes = directory.resolve("classes").toString();
+        var jar = directory.resolve("application.jar");
+        runTool("javac", "-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes, source.toString());
+        runTool("jar", "cf", jar.toString(), "-C", classes, ".");
+
+        try (var loader =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader())) {
+            assertStartsNone(
+                    new SpringApplicationBuilder(
+                                    new DefaultResourceLoader(loader), loader.loadClass("shipped.Packaged"))
+                            .properties(NO_PLATFORM),
+                    "the application runs from its archive",
+                    output);
+        }
+    }
+
+    private static void runTool(String name, String... arguments) {
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
     }
 
     @Test
