@@ -19,6 +19,7 @@
   <modules>
     <module>library/bom</module>
     <module>library/core</module>
+    <module>library/jackson</module>
     <module>library/contracts</module>
     <module>library/testkit</module>
     <module>library/embedded</module>
@@ -63,7 +64,7 @@
     <jackson.version>3.2.4</jackson.version>
     <!-- The version of Spring Boot 4. Jackson 3.2 needs newer annotations than Spring Boot 3.5 chooses. -->
     <jackson-of-boot.version>3.1.9</jackson-of-boot.version>
-    <jackson-annotations.version>2.22.0</jackson-annotations.version>
+    <jackson-annotations.version>2.22</jackson-annotations.version>
     <itu.version>1.15.0</itu.version>
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.18</slf4j.version>

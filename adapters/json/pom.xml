@@ -22,8 +22,8 @@
       <artifactId>itu</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-jackson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -28,8 +28,8 @@
     </dependency>
     <!-- For the wrappers of Kafka Connect. -->
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-jackson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

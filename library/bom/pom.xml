@@ -40,6 +40,11 @@
       </dependency>
       <dependency>
         <groupId>dev.tidings</groupId>
+        <artifactId>tidings-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
         <artifactId>tidings-json</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -28,8 +28,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-jackson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -13,8 +13,6 @@
   <description>Web pages and a JSON API for the people who run the services</description>
 
   <properties>
-    <!-- An application on Spring Boot 3.5 gets this version if it names the console before the starter. -->
-    <jackson.version>${jackson-of-boot.version}</jackson.version>
     <tests.priority>1</tests.priority>
   </properties>
 
@@ -23,10 +21,10 @@
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-operations</artifactId>
     </dependency>
+    <!-- The code works without it, but programs of preview 4 get RabbitMQ through this module. -->
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-rabbitmq</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>gg.jte</groupId>
@@ -40,8 +38,8 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>dev.tidings</groupId>
+      <artifactId>tidings-jackson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -13,7 +13,7 @@
   <version>1.0</version>
 
   <dependencies>
-    <!-- First, so that its version of Jackson wins. -->
+    <!-- First, to show that the starter's version of Jackson still wins. -->
     <dependency>
       <groupId>dev.tidings</groupId>
       <artifactId>tidings-console</artifactId>

@@ -83,8 +83,8 @@ class TutorialTest {
     }
 
     @Test
-    void the_starter_for_postgresql_brings_no_client_even_with_console_and_test_support() throws Exception {
-        build(pom -> withStarter("postgres", pom));
+    void the_starter_for_postgresql_brings_no_client_even_with_the_database_for_development() throws Exception {
+        build(pom -> pom);
 
         assertNoJar(RABBITMQ + "|" + KAFKA + "|qpid|derby");
     }
@@ -107,7 +107,6 @@ class TutorialTest {
     void the_starter_for_kafka_needs_only_the_address() throws Exception {
         build(pom -> withStarter("kafka", pom));
 
-        assertNoJar(RABBITMQ);
         try (var application = start(fromClasses("-Dspring.kafka.bootstrap-servers=" + SharedKafka.servers()))) {
             application.awaitOutput("transport=kafka");
             assertMailsAndParks(application);
