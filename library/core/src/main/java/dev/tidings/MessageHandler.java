@@ -4,6 +4,9 @@ package dev.tidings;
  * A handler for one type of message. It may block. It runs on a virtual thread, or on a platform thread if the
  * subscription has a {@linkplain Subscription#timeout timeout}. Tidings calls it for several messages
  * at the same time, up to the {@linkplain Subscription#concurrency(int) concurrency} of the subscription.
+ *
+ * <p>Each call has a new thread, unless it is part of a batch. If Tidings interrupts the thread, at a timeout or a
+ * shutdown, the transaction rolls back even if the handler returns normally.
  */
 @FunctionalInterface
 public interface MessageHandler<T> {

@@ -71,11 +71,12 @@ public final class RecurringEngine {
     /** Waits for the ticks under way, and then interrupts them. Another instance or the next start publishes those. */
     public void awaitEnd(Supplier<Duration> left) {
         try {
-            for (var task : tasks) if (!task.awaitEnd(left.get())) task.interrupt();
+            for (var task : tasks) task.awaitEnd(left.get());
         } catch (InterruptedException e) {
-            tasks.forEach(BackgroundTask::interrupt);
             Thread.currentThread().interrupt();
         }
+        tickers.values().forEach(Ticker::cancel);
+        tasks.forEach(BackgroundTask::interrupt);
     }
 
     /** Returns the reason for each recurring message that cannot publish its tick, by name. */

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the ticks of one recurring message. All instances try each tick. The one that moves the position stores the
- * message in the same transaction. Only {@link #failure()} is thread-safe.
+ * message in the same transaction. Only {@link #failure()} and {@link #cancel()} are thread-safe.
  */
 final class Ticker implements BackgroundTask.Pass {
 
@@ -39,6 +39,7 @@ final class Ticker implements BackgroundTask.Pass {
     private final FailurePauses pauses = new FailurePauses(Duration.ofSeconds(1), Duration.ofMinutes(1));
     private @Nullable Instant started; // database time
     private volatile @Nullable Failure failure;
+    private volatile boolean isCancelled;
 
     private record Failure(Instant tick, int attempts, String reason) {}
 
@@ -53,6 +54,11 @@ final class Ticker implements BackgroundTask.Pass {
     String failure() {
         var known = failure;
         return known == null ? null : known.reason();
+    }
+
+    /** Call it before an interrupt. The function may catch the interrupt, and return only a part of its data. */
+    void cancel() {
+        isCancelled = true;
     }
 
     @Override
@@ -88,6 +94,7 @@ final class Ticker implements BackgroundTask.Pass {
         Record data = null;
         try {
             data = dataAt(tick);
+            if (isCancelled) return Duration.ZERO;
             if (!move(position, new Position(tick, recurring.tickAfter(tick)), data)) return SHORTEST_SLEEP;
         } catch (Throwable e) {
             // An outage or a full outbox is no fault of the tick, and costs it no attempt.

@@ -9,6 +9,7 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.background.FreshThread;
 import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
@@ -17,6 +18,7 @@ import dev.tidings.internal.saga.OutboxLooks.Looked;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.Saga;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.KeptSaga;
 import dev.tidings.spi.store.SagaStore;
@@ -30,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,6 +73,7 @@ final class SagaTimers {
     private final UnitOfWork unitOfWork;
     private final HandlerWatch watch;
     private final IntSupplier instances;
+    private final Environment environment;
     private final FailurePauses setbacks = new FailurePauses(LONGEST_SLEEP, LONGEST_AFTER_FAILURE);
     private final BackgroundTask task;
     private final IdlePoll poll;
@@ -95,6 +99,7 @@ final class SagaTimers {
         this.unitOfWork = parts.unitOfWork();
         this.watch = parts.watch();
         this.instances = parts.instances();
+        this.environment = parts.environment();
         this.task = BackgroundTask.onOwnThread("tidings-sagas", parts.environment(), setbacks, this::pass);
         this.poll = new IdlePoll(task::wake, parts.environment());
     }
@@ -174,8 +179,10 @@ final class SagaTimers {
     @SuppressWarnings("CatchingUnchecked") // an Error in the code of one saga must not hold up others
     private boolean wakeOrPutOff(UUID id) throws SQLException {
         underWay = "saga " + id;
-        try {
-            return new UsedKeys().during(() -> wakeIfFree(id)); // a failed commit may quote personal data too
+        // A failed commit may quote personal data too.
+        Callable<Boolean> work = () -> new UsedKeys().during(() -> wakeIfFree(id));
+        try (var saga = new FreshThread<>(body -> environment.start("tidings-saga-step", body), work, () -> {})) {
+            return saga.result();
         } catch (Throwable e) {
             FaultLog.tell(() -> log.error(
                     "saga {} cannot continue; it is retried after a pause: {}",

@@ -6,6 +6,7 @@ import dev.tidings.spi.Transactions;
 import java.sql.Connection;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,22 +26,29 @@ public final class ConnectionLease implements AutoCloseable {
     private final @Nullable Deadline deadline;
     private final @Nullable String isolation;
     private final Consumer<Boolean> hasConnection;
+    private final BooleanSupplier isCancelled;
     private final AtomicInteger held = new AtomicInteger();
     private final AtomicBoolean hasPermit = new AtomicBoolean();
     private volatile @Nullable Connection ofTransaction;
     private boolean isOfFramework;
     private boolean isCutOff = true;
 
-    /** Binds the lease to the calling thread, until the close. */
+    /**
+     * Binds the lease to the calling thread, until the close.
+     *
+     * @param isCancelled true from just before a shutdown interrupts the handler
+     */
     public ConnectionLease(
             ConnectionLimiter limiter,
             @Nullable Deadline deadline,
             @Nullable String isolation,
-            Consumer<Boolean> hasConnection) {
+            Consumer<Boolean> hasConnection,
+            BooleanSupplier isCancelled) {
         this.limiter = limiter;
         this.deadline = deadline;
         this.isolation = isolation;
         this.hasConnection = hasConnection;
+        this.isCancelled = isCancelled;
         OF_THREAD.set(this);
     }
 
@@ -57,6 +65,12 @@ public final class ConnectionLease implements AutoCloseable {
     /** Returns whether the last transaction did not begin, or got no connection. */
     public boolean isCutOff() {
         return isCutOff;
+    }
+
+    /** The handler may have caught its interrupt and returned, with only a part of its work done. */
+    public void requireNotCancelled() {
+        if (isCancelled.getAsBoolean())
+            throw new IllegalStateException("The shutdown has interrupted the handler. Nothing was committed.");
     }
 
     /** Notes that code of the application runs before a transaction. */

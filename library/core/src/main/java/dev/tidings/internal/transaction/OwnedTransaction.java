@@ -318,6 +318,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
     }
 
     void requireCommittable() {
+        if (lease != null) lease.requireNotCancelled();
         watch.catchUp();
         if (refusal != null) throw new IllegalStateException(refusal + " Nothing was committed.");
     }

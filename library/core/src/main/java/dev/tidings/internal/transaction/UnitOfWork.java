@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
 
 /** Runs work in a {@link Transaction} together with the messages that it publishes. Thread-safe. */
 public final class UnitOfWork implements UsedKeys.Holder {
@@ -168,13 +169,20 @@ public final class UnitOfWork implements UsedKeys.Holder {
             return owner.prepareNext();
         }
 
-        /** Runs one part. If it throws, its messages are dropped, and the caller must undo its changes in the database. */
+        /**
+         * Runs one part. If it throws, its messages are dropped, and the caller must undo its changes in the database.
+         * The parts share a thread, so the log context and an interrupt that this one leaves are removed.
+         */
         public <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception {
             owner.order().restart();
             owner.ids().begin(null);
+            var logContext = MDC.getCopyOfContextMap();
             return run(correlation, tx -> {
                 R result = work.run(tx);
+                Thread.interrupted(); // the lease still knows of a shutdown or a timeout
                 owner.framework().writeChanges();
+                if (logContext == null) MDC.clear();
+                else MDC.setContextMap(logContext);
                 return result;
             });
         }

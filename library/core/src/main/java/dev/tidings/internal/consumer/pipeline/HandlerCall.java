@@ -39,6 +39,7 @@ public record HandlerCall(
 
     /** Starts the time again, for the next message of a batch. */
     public void continueWith(Object message) {
+        lease.requireNotCancelled();
         watched.continueWith(message);
         if (deadline != null) deadline.start();
     }

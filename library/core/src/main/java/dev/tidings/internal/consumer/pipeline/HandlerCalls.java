@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.pipeline;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.background.FreshThread;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.transaction.ConnectionLease;
@@ -11,15 +12,15 @@ import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the handlers of one queue under watch. Thread-safe.
  *
- * <p>Without a timeout, a handler runs on the caller's thread. With one, it runs on a platform thread of its own: the
- * caller can then leave it behind, and an endless loop occupies no carrier of virtual threads.
+ * <p>Each call has a {@link FreshThread}, which is virtual unless the handler has a timeout. With a timeout, the caller
+ * can leave the thread behind, and an endless loop must not occupy a carrier of virtual threads.
  */
 public final class HandlerCalls {
 
@@ -96,77 +97,62 @@ public final class HandlerCalls {
     <R> R run(Object subject, TransactionSettings settings, Work<R> work) throws Exception {
         var declared = settings.timeout();
         var time = declared != null && (timeout == null || declared.compareTo(timeout) < 0) ? declared : timeout;
-        if (time != null) return new TimedRun<>(subject, settings, work, time).result();
-        try (var watched = watch.begin(queue, subject, null)) {
-            return runHere(work, callOf(settings, watched, null));
-        }
+        var run = new Run<>(subject, settings, work);
+        return time == null ? run.withoutTimeout() : run.within(time);
     }
 
-    private HandlerCall callOf(
-            TransactionSettings settings, HandlerWatch.Watched watched, @Nullable Deadline deadline) {
-        var lease = new ConnectionLease(limiter, deadline, settings.isolation(), watched::hasConnection);
-        return new HandlerCall(unitOfWork.under(lease), watched, deadline, lease);
-    }
-
-    private static <R> R runHere(Work<R> work, HandlerCall call) throws Exception {
-        var lease = call.lease();
-        try (lease) {
-            return work.run(call);
-        } catch (Exception e) {
-            throw lease.isCutOff() ? NotBegunException.of(e) : e;
-        }
-    }
-
-    /** Work on a thread of its own, for which the caller waits. */
-    private final class TimedRun<R> {
+    /** One call, for which the caller waits. At a shutdown, the caller's interrupt cancels it. */
+    private final class Run<R> {
 
         private final Object subject;
-        private final Work<R> work;
         private final TransactionSettings settings;
-        private final Duration time;
-        private final Deadline deadline;
-        private final CountDownLatch ended = new CountDownLatch(1);
+        private final Work<R> work;
         private final AtomicInteger parties = new AtomicInteger(2);
         private volatile @Nullable HandlerCall call;
-        private volatile @Nullable R value;
-        private volatile @Nullable Throwable failure;
-        private boolean wasInterrupted; // for the caller only
+        private volatile boolean isCancelled;
 
-        TimedRun(Object subject, TransactionSettings settings, Work<R> work, Duration time) {
+        Run(Object subject, TransactionSettings settings, Work<R> work) {
             this.subject = subject;
-            this.work = work;
             this.settings = settings;
-            this.time = time;
-            this.deadline = new Deadline(time, environment);
+            this.work = work;
         }
 
-        R result() throws Exception {
-            var thread = environment.start(queue + "-timed", this::work);
-            try {
-                while (!hasEnded(thread, deadline.left())) {
+        R withoutTimeout() throws Exception {
+            var builder = Thread.ofVirtual().name(Thread.currentThread().getName());
+            try (var handler = start(builder::start, null)) {
+                return handler.result();
+            }
+        }
+
+        R within(Duration time) throws Exception {
+            var deadline = new Deadline(time, environment);
+            try (var handler = start(body -> environment.start(queue + "-timed", body), deadline)) {
+                while (!handler.hasEnded(environment, deadline.left())) {
                     var expiry = new HandlerTimeoutException(time);
-                    if (!deadline.expire(false, () -> abort(thread, expiry))) continue;
-                    if (!hasEnded(thread, GRACE)) leaveBehind(thread);
+                    if (!deadline.expire(false, () -> abort(handler.thread(), expiry))) continue;
+                    if (!handler.hasEnded(environment, GRACE)) leaveBehind(handler);
                     throw expiry;
                 }
-            } finally {
-                if (wasInterrupted) Thread.currentThread().interrupt();
+                return handler.result();
             }
-            if (failure instanceof Error error) throw error;
-            if (failure instanceof Exception exception) throw exception;
-            if (failure != null) throw new IllegalStateException(failure);
-            return requireNonNull(value);
         }
 
-        @SuppressWarnings("CatchingUnchecked") // the caller throws it
-        private void work() {
-            try (var mine = watch.begin(queue, subject, stuckAfter)) {
-                call = callOf(settings, mine, deadline);
-                value = runHere(work, call);
-            } catch (Throwable e) {
-                failure = e;
+        private FreshThread<R> start(Function<Runnable, Thread> threads, @Nullable Deadline deadline) {
+            return new FreshThread<>(threads, () -> work(deadline), () -> isCancelled = true);
+        }
+
+        private R work(@Nullable Deadline deadline) throws Exception {
+            try (var watched = watch.begin(queue, subject, deadline == null ? null : stuckAfter)) {
+                var lease = new ConnectionLease(
+                        limiter, deadline, settings.isolation(), watched::hasConnection, () -> isCancelled);
+                var begun = new HandlerCall(unitOfWork.under(lease), watched, deadline, lease);
+                call = begun;
+                try (lease) {
+                    return work.run(begun);
+                } catch (Exception e) {
+                    throw lease.isCutOff() ? NotBegunException.of(e) : e;
+                }
             } finally {
-                ended.countDown();
                 leave();
             }
         }
@@ -177,28 +163,19 @@ public final class HandlerCalls {
             thread.interrupt();
         }
 
-        private void leaveBehind(Thread thread) {
+        private void leaveBehind(FreshThread<R> handler) {
             requireNonNull(call).lease().revoke();
             requireNonNull(call).watched().abandon();
             overdue.incrementAndGet();
             leave();
-            while (overdue.get() > MOST_LEFT_BEHIND && !wasInterrupted && !hasEnded(thread, GRACE)) {}
+            while (overdue.get() > MOST_LEFT_BEHIND
+                    && !handler.wasInterrupted()
+                    && !handler.hasEnded(environment, GRACE)) {}
         }
 
         /** The handler stops being overdue when the caller has left it behind and it has ended, in any order. */
         private void leave() {
             if (parties.decrementAndGet() == 0) overdue.decrementAndGet();
-        }
-
-        /** Passes an interrupt on to the handler, which is its target at a shutdown. */
-        private boolean hasEnded(Thread thread, Duration within) {
-            try {
-                return environment.await(ended, within);
-            } catch (InterruptedException e) {
-                wasInterrupted = true;
-                thread.interrupt();
-                return false;
-            }
         }
     }
 }

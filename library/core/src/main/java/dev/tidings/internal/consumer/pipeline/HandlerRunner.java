@@ -69,13 +69,10 @@ public final class HandlerRunner {
         return switch (admit(attempt, message)) {
             case Admission.Handle() -> {
                 var bound = handlerOf(attempt, message, content.failure());
-                var caller = Thread.currentThread();
                 yield calls.run(
                         message,
                         bound.settings(),
-                        call -> Thread.currentThread().equals(caller)
-                                ? trace(attempt, message, content, bound, call)
-                                : LogContext.around(message, () -> trace(attempt, message, content, bound, call)));
+                        call -> LogContext.around(message, () -> trace(attempt, message, content, bound, call)));
             }
             case Admission.Duplicate() -> answerAgain(attempt, message, content);
             case Admission.Skip() -> SKIPPED;
