@@ -1,6 +1,8 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.outbox.Reservation.Purpose;
+import dev.tidings.internal.publish.PublishStrategy.Commit;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.PendingMessage;
@@ -11,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ final class OpenSends {
 
     /** The relay sends the messages of a larger transaction with less work. */
     private static final int MOST_AT_ONCE = 100;
+
+    /** Bounds the memory, and the statement that releases the rows. */
+    private static final int MOST_WITHHELD = 10_000;
 
     /** With an older message, broker or database are behind, and the relay's batches serve them better. */
     private static final long BEHIND_AFTER = Duration.ofMillis(250).toNanos();
@@ -92,15 +96,16 @@ final class OpenSends {
     }
 
     /** Puts messages at the ends of their lines, before their insert. Returns none if they must take the relay's way. */
-    synchronized List<Send> open(List<PendingMessage> messages, Predicate<PendingMessage> hasNewId) {
+    synchronized List<Send> open(List<PendingMessage> messages, Commit commit) {
         long now = environment.nanoTime();
         if (now - pausedUntil < 0 || isBehind(now) || !hasRoomFor(messages)) return List.of();
+        var purpose = commit.hasCallbacks() ? Purpose.SEND_OR_WITHHOLD : Purpose.SEND;
         var sends = new ArrayList<Send>(messages.size());
         for (var message : messages) {
             var previous = lastOfLine.get(Reservation.line(message));
-            long ticket = previous == null ? environment.random().nextLong(1, 1L << 62) : previous.row.ticket() + 1;
-            var row = new Reservation(message, previous == null ? ticket : previous.row.firstTicket(), ticket);
-            var send = new Send(row, hasNewId.test(message), previous, now);
+            long ticket = previous == null ? newTicket() : previous.row.ticket() + 1;
+            var row = new Reservation(message, previous == null ? ticket : previous.row.firstTicket(), ticket, purpose);
+            var send = new Send(row, commit.hasNewId().test(message), previous, now);
             all.add(send);
             bytes += sizeOf(message);
             unsent.add(send);
@@ -108,6 +113,20 @@ final class OpenSends {
             sends.add(send);
         }
         return sends;
+    }
+
+    /** Returns messages whose rows only wait for the end of the callbacks, and then go to the relay. None if they are too many. */
+    synchronized List<Send> withhold(List<PendingMessage> messages) {
+        if (all.size() + messages.size() > MOST_WITHHELD || bytes > settings.batchBytes()) return List.of();
+        long now = environment.nanoTime();
+        long ticket = newTicket();
+        return messages.stream()
+                .map(each -> new Send(new Reservation(each, ticket, ticket, Purpose.WITHHOLD), false, null, now))
+                .toList();
+    }
+
+    private long newTicket() {
+        return environment.random().nextLong(1, 1L << 62);
     }
 
     private boolean isBehind(long now) {
@@ -136,8 +155,8 @@ final class OpenSends {
             }
             leave(send);
             others.add(send.row.message());
-            if (!send.row.isGranted()) forget(send);
-            else if (all.add(send)) bytes += sizeOf(send.row.message()); // its commit was slow; it needs a release
+            if (!send.row.isReserved()) forget(send);
+            else if (all.add(send)) bytes += sizeOf(send.row.message()); // withheld, or slow; it needs a release
         }
         return others;
     }

@@ -14,11 +14,25 @@ public final class Reservation {
     private final PendingMessage message;
     private final long firstTicket;
     private final long ticket;
+    private final Purpose purpose;
     private volatile OutboxRecord.@Nullable Key key;
+    private volatile boolean isGranted;
     private volatile boolean isCommitted;
+
+    /** A withheld row is reserved, so relays wait for its release. But its instance must not send it. */
+    public enum Purpose {
+        SEND,
+        SEND_OR_WITHHOLD,
+        WITHHOLD
+    }
 
     /** The tickets of one line count up from a random number, in the order in which their messages leave. */
     public Reservation(PendingMessage message, long firstTicket, long ticket) {
+        this(message, firstTicket, ticket, Purpose.SEND);
+    }
+
+    public Reservation(PendingMessage message, long firstTicket, long ticket, Purpose purpose) {
+        this.purpose = purpose;
         this.message = message;
         this.firstTicket = firstTicket;
         this.ticket = ticket;
@@ -50,16 +64,30 @@ public final class Reservation {
         return ticket;
     }
 
-    /** Reports that the row with this id is reserved. */
+    public Purpose purpose() {
+        return purpose;
+    }
+
+    /** Reports that the row with this id is reserved, and that its instance may send it. */
     public void grant(long id) {
+        withhold(id);
+        isGranted = true;
+    }
+
+    /** Reports that the row with this id is reserved, but only a relay may send it. */
+    public void withhold(long id) {
         key = new OutboxRecord.Key(lane(message), id);
     }
 
     public boolean isGranted() {
+        return isGranted;
+    }
+
+    public boolean isReserved() {
         return key != null;
     }
 
-    /** Returns the key of the granted row. */
+    /** Returns the key of the reserved row. */
     public OutboxRecord.Key key() {
         return requireNonNull(key);
     }

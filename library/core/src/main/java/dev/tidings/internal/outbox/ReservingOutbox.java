@@ -20,7 +20,8 @@ public interface ReservingOutbox extends Outbox {
     /**
      * Stores messages as {@link #add} does, and {@linkplain Reservation#grant grants} reservations before the commit
      * returns. It may refuse any. It must refuse one unless each committed or own row of its {@linkplain Reservation#line
-     * line} has a ticket from its first ticket up to its own, was granted, and is not released.
+     * line} has a ticket from its first ticket up to its own, is reserved, and is not released. It {@linkplain
+     * Reservation#withhold withholds} a row that it does not grant, if the purpose asks for that.
      */
     void reserve(Connection transaction, List<Reservation> messages) throws SQLException;
 

@@ -9,6 +9,7 @@ import dev.tidings.internal.outbox.ReservingOutbox.State;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.LocalDelivery;
+import dev.tidings.internal.publish.PublishStrategy.Commit;
 import dev.tidings.internal.publish.ReplyAddress;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,12 +95,17 @@ final class Sender {
         sending.stop();
     }
 
-    /** Returns none if the messages take the relay's way. Otherwise the caller reserves their rows, and reports the end. */
-    List<Send> open(List<PendingMessage> messages, Predicate<PendingMessage> hasNewId) {
-        if (!isRunning || !broker.takesMessages()) return List.of();
+    /** Returns none if the relay may send the messages at any time. Otherwise the caller reserves their rows, and reports the end. */
+    List<Send> open(List<PendingMessage> messages, Commit commit) {
+        if (!isRunning) return List.of();
+        List<Send> sends = !commit.isLate() && maySend(messages) ? open.open(messages, commit) : List.of();
+        return sends.isEmpty() && commit.hasCallbacks() ? open.withhold(messages) : sends;
+    }
+
+    private boolean maySend(List<PendingMessage> messages) {
         for (var message : messages)
-            if (ReplyAddress.isSentOnce(message) || KeyedPublish.isSagaTimeout(message)) return List.of();
-        return open.open(messages, hasNewId);
+            if (ReplyAddress.isSentOnce(message) || KeyedPublish.isSagaTimeout(message)) return false;
+        return broker.takesMessages();
     }
 
     void reserve(Connection transaction, List<Send> sends) throws SQLException {

@@ -15,7 +15,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +46,9 @@ final class StoreInOutbox implements PublishStrategy {
     }
 
     @Override
-    public Stored storeToSend(
-            List<PendingMessage> messages, Predicate<PendingMessage> hasNewId, Supplier<Connection> connection) {
+    public Stored storeToSend(List<PendingMessage> messages, Commit commit, Supplier<Connection> connection) {
         var direct = sender;
-        List<OpenSends.Send> sends = direct == null ? List.of() : direct.open(messages, hasNewId);
+        List<OpenSends.Send> sends = direct == null ? List.of() : direct.open(messages, commit);
         if (direct == null || sends.isEmpty()) return store(messages, connection);
         try {
             insert(messages, sends, connection);

@@ -36,15 +36,19 @@ public interface PublishStrategy {
         };
     }
 
-    /**
-     * Does the same for a transaction whose end Tidings sees, so that it can send the messages right then.
-     *
-     * @param hasNewId tells the messages whose id this transaction has made
-     */
-    default Stored storeToSend(
-            List<PendingMessage> messages, Predicate<PendingMessage> hasNewId, Supplier<Connection> connection) {
+    /** Does the same for a transaction whose end Tidings sees, so that it can send the messages right then. */
+    default Stored storeToSend(List<PendingMessage> messages, Commit commit, Supplier<Connection> connection) {
         return store(messages, connection);
     }
+
+    /**
+     * What a transaction knows about its messages just before the commit.
+     *
+     * @param hasNewId tells the messages whose id this transaction has made
+     * @param isLate whether their causes hint at a backlog, so that the relay should send them
+     * @param hasCallbacks whether the application has work after the commit, for which the messages must wait
+     */
+    record Commit(Predicate<PendingMessage> hasNewId, boolean isLate, boolean hasCallbacks) {}
 
     /** Messages that wait for the end of their transaction. */
     interface Stored {

@@ -76,6 +76,11 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         default boolean hasEntities() {
             return false;
         }
+
+        /** Returns whether code of the application may run between the commit and {@link #committed}. */
+        default boolean hasCallbacks() {
+            return false;
+        }
     }
 
     public OwnedTransaction(Supplier<Connection> source, Framework framework) {
@@ -363,7 +368,9 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         beforeEach = null;
         if (isEmpty()) return;
         before.run();
-        writes.storeWaiting(strategy(), lease == null ? source : this, seesEnd);
+        var connection = lease == null ? source : this;
+        if (seesEnd) writes.storeToSend(strategy(), connection, framework.hasCallbacks());
+        else writes.store(strategy(), connection);
     }
 
     @Override
@@ -386,7 +393,12 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         ended();
     }
 
-    /** Promises a call of {@link #committed} or {@link #ended} right after the end. */
+    /** Reports the commit. The messages still wait for {@link #committed}. */
+    public void takeNoMore() {
+        hasEnded = true;
+    }
+
+    /** Promises a call of {@link #committed} or {@link #ended} right after the end and its callbacks. */
     public void expectEnd() {
         seesEnd = true;
     }

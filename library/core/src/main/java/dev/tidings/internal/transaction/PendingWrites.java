@@ -65,14 +65,20 @@ final class PendingWrites {
         return made != null && now != null && made.plus(LATE_AFTER).isBefore(now);
     }
 
-    /** @param seesEnd whether {@link #ended} is sure to follow, right after the end */
-    void storeWaiting(PublishStrategy strategy, Supplier<Connection> connection, boolean seesEnd) {
+    void store(PublishStrategy strategy, Supplier<Connection> connection) {
+        stored.add(strategy.store(takeWaiting(), connection));
+    }
+
+    /** Stores the messages of a transaction for which {@link #ended} is sure to follow. */
+    void storeToSend(PublishStrategy strategy, Supplier<Connection> connection, boolean hasCallbacks) {
+        var commit = new PublishStrategy.Commit(each -> withNewIds.contains(each.message()), isLate, hasCallbacks);
+        stored.add(strategy.storeToSend(takeWaiting(), commit, connection));
+    }
+
+    private List<PendingMessage> takeWaiting() {
         var leaving = waiting.stream().map(Entry::message).toList();
         waiting.clear();
-        stored.add(
-                seesEnd && !isLate
-                        ? strategy.storeToSend(leaving, each -> withNewIds.contains(each.message()), connection)
-                        : strategy.store(leaving, connection));
+        return leaving;
     }
 
     void ended(boolean hasCommitted) {

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Before anything that may set a savepoint, it writes a rising number, the mark, into a setting of the transaction.
  * A rollback restores the setting. The mark that is left tells which messages came too late to survive. An ordinary
  * transaction writes no mark.
+ *
+ * <p>{@code RESET ALL} removes the mark too, and that looks like a rollback of everything. So each mark comes with a
+ * shared advisory lock, which only a rollback or the end of the transaction releases.
  */
 final class RollbackWatch {
     /** Columns are evaluated from left to right, so this reads the old mark before it writes the new one. */
@@ -22,7 +25,11 @@ final class RollbackWatch {
         select nullif(current_setting('tidings.mark', true), '')::bigint,
                pg_xact_status(?::text::xid8) = 'committed',
                pg_current_xact_id()::text,
-               set_config('tidings.mark', ?, true)""";
+               case when ? and coalesce(current_setting('tidings.mark', true), '') = '' then
+                   exists(select from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()
+                             and classid = %1$d and objid = 0 and objsubid = 2) end,
+               set_config('tidings.mark', ?, true),
+               pg_advisory_xact_lock_shared(%1$d, 0)""".formatted("tidings.mark".hashCode() >>> 1);
 
     /** Shared, because two owners can work in one transaction of the database. */
     private static final AtomicLong MARKS = new AtomicLong();
@@ -37,7 +44,7 @@ final class RollbackWatch {
     private boolean expectsRollback;
     private boolean isBusy; // several tracked connections can wrap each other, and only the outermost reports
 
-    private record Found(long mark, boolean hasCommitted, boolean hasRolledBack) {}
+    private record Found(long mark, boolean hasCommitted, boolean hasRolledBack, boolean wasReset) {}
 
     RollbackWatch(OwnedTransaction owner) {
         this.owner = owner;
@@ -164,7 +171,10 @@ final class RollbackWatch {
     }
 
     private void check(Connection connection, TransactionCommands commands) throws SQLException {
-        if (!commands.mayRollBack() && !commands.keywords().contains("commit")) return;
+        if (!commands.mayRollBack() && !commands.keywords().contains("commit")) {
+            if (commands.mayReset()) exchangeMark(connection); // nothing is rolled back, so a new mark is enough
+            return;
+        }
         var found = exchangeMark(connection);
         if (found != null && found.hasCommitted() && commands.mayRollBack() && !owner.isEmpty())
             owner.refuseCommit(
@@ -176,7 +186,11 @@ final class RollbackWatch {
     private void report(@Nullable Found found, boolean wasUnseen) {
         if (found == null) return;
         if (found.hasCommitted()) owner.committedEarly();
-        else if (found.hasRolledBack()) owner.rolledBackTo(found.mark(), wasUnseen);
+        else if (found.hasRolledBack() && !found.wasReset()) owner.rolledBackTo(found.mark(), wasUnseen);
+        else if (found.wasReset() && !owner.isEmpty())
+            owner.refuseCommit(
+                    "RESET ALL has removed the setting tidings.mark, so Tidings cannot tell whether a rollback has"
+                            + " undone the rows of a message. Reset only your own settings.");
     }
 
     /** Returns null after a failed statement. Only a rollback can follow then. */
@@ -185,10 +199,12 @@ final class RollbackWatch {
         isBusy = true;
         try (var statement = connection.prepareStatement(EXCHANGE_MARK)) {
             statement.setString(1, transactionId);
-            statement.setString(2, Long.toString(next));
+            statement.setBoolean(2, lastMark > 0);
+            statement.setString(3, Long.toString(next));
             try (var row = statement.executeQuery()) {
                 row.next();
-                var found = new Found(row.getLong(1), row.getBoolean(2), expectsRollback || row.getLong(1) < lastMark);
+                long mark = row.getLong(1);
+                var found = new Found(mark, row.getBoolean(2), expectsRollback || mark < lastMark, row.getBoolean(4));
                 transactionId = row.getString(3);
                 lastMark = next;
                 expectsRollback = false;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TransactionCommands(String sql, List<String> keywords) {
     private static final Pattern KEYWORD = Pattern.compile(
-            "(?:^|[;\\r\\n]|\\*/)[ \\t\\f]*+(rollback|abort|savepoint|commit(?=\\s*(?:$|[;/-]|work|transaction|and\\s+(?:no|chain))))\\b");
+            "(?:^|[;\\r\\n]|\\*/)[ \\t\\f]*+(rollback|abort|savepoint|reset(?=\\s+all)|commit(?=\\s*(?:$|[;/-]|work|transaction|and\\s+(?:no|chain))))\\b");
 
     private static final String OWN = "savepoint " + OwnedTransaction.OWN_SAVEPOINT + ";";
 
@@ -23,6 +23,7 @@ public record TransactionCommands(String sql, List<String> keywords) {
         if (!(text.contains("rollback")
                 || text.contains("abort")
                 || text.contains("savepoint")
+                || text.contains("reset")
                 || text.contains("commit"))) return null;
         var keywords =
                 KEYWORD.matcher(text).results().map(each -> each.group(1)).toList();
@@ -38,6 +39,10 @@ public record TransactionCommands(String sql, List<String> keywords) {
 
     boolean beginWith(String keyword) {
         return keywords.indexOf(keyword) == 0;
+    }
+
+    boolean mayReset() {
+        return keywords.contains("reset");
     }
 
     boolean mayRollBack() {

@@ -54,11 +54,14 @@ final class MemoryReservations implements ReservingOutbox {
         MemoryConnection.write(database, connection, transaction -> {
             for (var wanted : messages) {
                 var key = insert(transaction, wanted.message());
-                boolean isGranted = wanted.message().subject() == null || isNext(transaction, key, wanted);
+                boolean isGranted = wanted.purpose() != Reservation.Purpose.WITHHOLD
+                        && (wanted.message().subject() == null || isNext(transaction, key, wanted));
+                boolean isReserved = isGranted || wanted.purpose() != Reservation.Purpose.SEND;
                 marks.put(
                         key,
-                        new Mark(wanted.ticket(), isGranted ? database.now().plus(LASTS) : null));
+                        new Mark(wanted.ticket(), isReserved ? database.now().plus(LASTS) : null));
                 if (isGranted) wanted.grant(key.id());
+                else if (isReserved) wanted.withhold(key.id());
             }
             return messages.size();
         });

@@ -5,6 +5,7 @@ import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.longs;
 
 import dev.tidings.Correlation;
 import dev.tidings.internal.outbox.Reservation;
+import dev.tidings.internal.outbox.Reservation.Purpose;
 import dev.tidings.internal.outbox.ReservingOutbox;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
@@ -52,10 +53,23 @@ public final class PostgresOutbox implements ReservingOutbox {
                 case when (table verdict) then clock_timestamp() + interval '%d ms' end)
         returning case when (table verdict) then currval(?::regclass) end""".formatted(LASTS.toMillis());
 
+    /** As {@link #RESERVE}, but a row that its instance must not send is reserved too. Its id returns negative. */
+    private static final String WITHHOLD = """
+        with verdict as (
+            select case when ? then {schema}.outbox_is_next(case when pg_postmaster_start_time() = ? then ? end,
+                                                            ?, ?::regclass, ?, ?, ?) end)
+        insert into {schema}.outbox
+               (lane, id, subject, must_route, exchange, routing_key, message_id, source, type, time,
+                content_type, correlation_id, traceparent, tracestate, body, ticket, reserved_until)
+        values (?, nextval(case when pg_current_xact_id() is not null then ?::regclass end),
+                ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, clock_timestamp() + interval '%d ms')
+        returning case when (table verdict) then 1 else -1 end * currval(?::regclass)""".formatted(LASTS.toMillis());
+
     private final Database database;
     private final PostgresLanes lanes;
     private final String insert;
     private final String reserve;
+    private final String withhold;
     private final String find;
     private final String settle;
     private final Sequences checked;
@@ -67,6 +81,7 @@ public final class PostgresOutbox implements ReservingOutbox {
         this.checked = checked;
         this.insert = schema.in(INSERT);
         this.reserve = schema.in(RESERVE);
+        this.withhold = schema.in(WITHHOLD);
         this.find = schema.in("select * from {schema}.outbox_find(?, ?)");
         this.settle = schema.in("select {schema}.outbox_settle(?, ?, ?, ?, ?, ?)");
         for (int lane = 0; lane < Lane.COUNT; lane++) sequences[lane] = schema.in("{schema}.outbox_id_") + lane;
@@ -90,11 +105,16 @@ public final class PostgresOutbox implements ReservingOutbox {
         var writes = new ArrayList<Write>(messages.size());
         for (var each : messages)
             writes.add(new Write(
-                    reserve,
+                    each.purpose() == Purpose.SEND ? reserve : withhold,
                     (statement, before) -> bind(statement, before, each, server),
                     failureOf(each.message()),
-                    new Write.Answer(each::grant, each::committed)));
+                    new Write.Answer(id -> note(each, id), each::committed)));
         insert(transaction, writes);
+    }
+
+    private static void note(Reservation reservation, long returned) {
+        if (returned > 0) reservation.grant(returned);
+        else reservation.withhold(-returned);
     }
 
     private void insert(Connection transaction, List<Write> writes) throws SQLException {
@@ -148,6 +168,7 @@ public final class PostgresOutbox implements ReservingOutbox {
         var pending = wanted.message();
         int lane = Reservation.lane(pending);
         int i = before;
+        if (wanted.purpose() != Purpose.SEND) statement.setBoolean(++i, wanted.purpose() == Purpose.SEND_OR_WITHHOLD);
         SqlTimes.setTime(statement, ++i, server.startedAt());
         statement.setLong(++i, server.id());
         statement.setShort(++i, (short) lane);

@@ -39,24 +39,24 @@ public final class HoldInTransactions implements BeanPostProcessor {
         /** Comes after all callbacks of the application, and also for a savepoint. */
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            var current = SpringTransaction.ofThread();
-            if (current != null && current.is(transaction)) current.commits();
+            var current = SpringTransaction.of(transaction);
+            if (current != null) current.commits();
         }
 
         @Override
         public void beforeRollback(TransactionExecution transaction) {
-            var current = SpringTransaction.ofThread();
-            if (current != null && current.is(transaction)) current.get().ended();
+            var current = SpringTransaction.of(transaction);
+            if (current != null) current.get().ended();
         }
 
         @Override
         public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
-            SpringTransaction.afterCallbacks(manager, transaction);
+            SpringTransaction.afterCallbacks(manager, transaction, failure == null);
         }
 
         @Override
         public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-            SpringTransaction.afterCallbacks(manager, transaction);
+            SpringTransaction.afterCallbacks(manager, transaction, false);
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.TransactionStatus;
@@ -35,6 +36,7 @@ public final class SpringTransaction
     static final boolean HAS_JPA = ClassPath.has("org.springframework.orm.jpa.EntityManagerHolder")
             && ClassPath.has("jakarta.persistence.EntityManager");
 
+    private final TransactionManager manager;
     private final TransactionStatus status;
     private final boolean needsFlush;
     private final OwnedTransaction owner = new OwnedTransaction(this::connection, this);
@@ -47,6 +49,7 @@ public final class SpringTransaction
     private boolean isCommitting;
 
     SpringTransaction(TransactionManager manager, TransactionStatus status) {
+        this.manager = manager;
         this.status = status;
         this.needsFlush = needsFlush(manager);
         this.connection = HAS_JDBC && !status.isReadOnly() ? TransactionConnection.track(manager, status, owner) : null;
@@ -67,14 +70,29 @@ public final class SpringTransaction
         return null;
     }
 
+    /** Finds a transaction also if the application has replaced the callbacks of the thread. Returns null for a savepoint. */
+    static @Nullable SpringTransaction of(TransactionExecution transaction) {
+        var current = ofThread();
+        if (current != null && current.status.equals(transaction)) return current;
+        var owner = HAS_JDBC && transaction.isNewTransaction() && transaction instanceof TransactionStatus status
+                ? TransactionConnection.ownerOf(status)
+                : null;
+        return owner != null && owner.framework() instanceof SpringTransaction found ? found : null;
+    }
+
+    /** Rolls back the transactions that the application has begun within this one and left open. Returns whether there were any. */
+    boolean rollBackInnerOnes() {
+        var inner = ofThread();
+        if (inner == null || inner.equals(this) || inner.status.isCompleted()) return false;
+        ((PlatformTransactionManager) inner.manager).rollback(inner.status);
+        rollBackInnerOnes();
+        return true;
+    }
+
     /** Returns null without a transaction, in a read-only one, and once the database may have committed. */
     public static @Nullable SpringTransaction writing() {
         var current = ofThread();
         return current == null || current.isCommitting || current.status.isReadOnly() ? null : current;
-    }
-
-    boolean is(TransactionExecution transaction) {
-        return status.equals(transaction);
     }
 
     boolean isJoinedBy(TransactionStatus other) {
@@ -205,6 +223,12 @@ public final class SpringTransaction
         return entities != null;
     }
 
+    @Override
+    public boolean hasCallbacks() {
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.getSynchronizations().size() > 1;
+    }
+
     boolean holdsEntities() {
         return entities != null && entities.holdsEntities();
     }
@@ -216,20 +240,22 @@ public final class SpringTransaction
         return entities == null ? !needsFlush : entities.clear();
     }
 
+    /** The messages wait for the other callbacks, which may evict from a cache what a handler will read. */
     @Override
     public void afterCommit() {
-        owner.committed();
-        if (connection != null) connection.completed(status, entities);
+        owner.takeNoMore();
+        if (connection == null) owner.committed();
+        else connection.completed(status, entities);
     }
 
     @Override
     public void afterCompletion(int outcome) {
-        owner.ended();
+        if (outcome != STATUS_COMMITTED) owner.ended();
         if (connection != null) connection.completed(status, entities);
     }
 
-    static void afterCallbacks(TransactionManager manager, TransactionExecution transaction) {
+    static void afterCallbacks(TransactionManager manager, TransactionExecution transaction, boolean hasCommitted) {
         if (HAS_JDBC && transaction.isNewTransaction() && transaction instanceof TransactionStatus status)
-            TransactionConnection.afterCallbacks(status, !needsFlush(manager));
+            TransactionConnection.afterCallbacks(status, hasCommitted, !needsFlush(manager));
     }
 }

@@ -120,15 +120,18 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
     private <R extends @Nullable Object> R runAndCommit(Work<R> work, TransactionStatus status) throws Exception {
         var begun = new BegunBySpring(status);
         var connection = TransactionConnection.begunByTidings(status);
+        var current = SpringTransaction.ofThread();
         R result;
         try {
             result = work.run(begun);
+            if (current != null && current.rollBackInnerOnes())
+                throw new IllegalStateException("The work has begun a transaction with getTransaction(), which it has"
+                        + " neither committed nor rolled back. Nothing was committed. Use a TransactionTemplate.");
         } catch (Exception | Error e) {
             begun.thread.end();
-            rollBackBecauseOf(e, status);
+            rollBackBecauseOf(e, current, status);
             throw e;
         }
-        var current = SpringTransaction.ofThread();
         try {
             manager.commit(status);
             return result;
@@ -146,9 +149,13 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
     }
 
     /** Rolls back. Its own failure is secondary: after a lost connection the rollback fails too. */
-    private void rollBackBecauseOf(Throwable failure, TransactionStatus status) {
+    private void rollBackBecauseOf(Throwable failure, @Nullable SpringTransaction current, TransactionStatus status) {
         try {
-            manager.rollback(status);
+            try {
+                if (current != null) current.rollBackInnerOnes();
+            } finally {
+                manager.rollback(status);
+            }
         } catch (RuntimeException | Error e) {
             if (!e.equals(failure)) failure.addSuppressed(e); // the JVM may throw the same OutOfMemoryError twice
         }

@@ -157,11 +157,19 @@ public final class TransactionConnection extends TrackedConnection implements Co
         return tracked == null ? null : tracked.late;
     }
 
-    /** Runs after the last callback of a transaction. */
-    static void afterCallbacks(TransactionStatus transaction, boolean untracks) {
+    /** Returns null if the transaction has no tracked connection. */
+    static @Nullable OwnedTransaction ownerOf(TransactionStatus transaction) {
+        var tracked = in(holderOf(transaction));
+        return tracked == null ? null : tracked.owner;
+    }
+
+    /** Runs after the last callback of a transaction. Only now do its messages leave. */
+    static void afterCallbacks(TransactionStatus transaction, boolean hasCommitted, boolean untracks) {
         var tracked = in(holderOf(transaction));
         if (tracked == null) return;
         if (tracked.late != null) tracked.late.end();
+        if (hasCommitted) tracked.owner.committed();
+        else tracked.owner.ended();
         if (untracks) tracked.untrack();
     }
 
@@ -246,6 +254,13 @@ public final class TransactionConnection extends TrackedConnection implements Co
         } finally {
             held = null;
         }
+    }
+
+    /** Switching auto-commit on commits. */
+    @Override
+    public void setAutoCommit(boolean autoCommit) throws SQLException {
+        if (autoCommit && late == null && !isPastCallbacks && !getAutoCommit()) commit();
+        super.setAutoCommit(autoCommit);
     }
 
     @Override
