@@ -49,6 +49,18 @@ public interface CircuitBreaker {
     void notBegun();
 
     /**
+     * Returns whether a failure may belong to an outage, although too few calls have failed to open this circuit breaker.
+     * Tidings asks after the last attempt of a message. If the answer is true, the attempt does not count. Default false.
+     *
+     * @param failure already reported to {@link #failed}
+     * @param sinceLastFailure the time since the message failed before; zero if it is unknown. A call that has succeeded
+     *     within this time shows that there is no outage
+     */
+    default boolean suspectsOutage(Throwable failure, Duration sinceLastFailure) {
+        return false;
+    }
+
+    /**
      * Adds a listener for changes of the state.
      *
      * @param listener runs after each change, on any thread; must not block

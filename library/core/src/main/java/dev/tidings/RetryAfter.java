@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown by a handler to choose the delay before the next attempt, for example after a {@code Retry-After} header. The
  * handler's changes roll back, and the attempt counts. Without a store, only a delay of 0 leads to another attempt.
+ *
+ * <p>To stay within a quota, also set {@link Subscription#maxPerSecond}. Otherwise a backlog uses up its attempts.
  */
 public final class RetryAfter extends RuntimeException {
 

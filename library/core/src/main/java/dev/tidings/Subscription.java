@@ -375,6 +375,9 @@ public interface Subscription {
      *
      * <p>When it closes, messages that failed during the outage, or up to a minute before it, come back at once. Those
      * with a {@link RetryAfter} keep their time.
+     *
+     * <p>The last attempt of a message is repeated while the circuit breaker {@linkplain CircuitBreaker#suspectsOutage
+     * suspects an outage}, unless the retries allow only one attempt.
      */
     Subscription circuitBreaker(CircuitBreaker breaker);
 

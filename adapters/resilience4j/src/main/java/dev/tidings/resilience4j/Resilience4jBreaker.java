@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A <a href="https://resilience4j.readme.io/docs/circuitbreaker">Resilience4j</a> circuit breaker for subscriptions and
@@ -27,10 +28,12 @@ public final class Resilience4jBreaker implements CircuitBreaker {
     private final io.github.resilience4j.circuitbreaker.CircuitBreaker breaker;
 
     private final Map<Object, Runnable> listeners = new ConcurrentHashMap<>();
+    private volatile @Nullable Long succeededAt;
 
     private Resilience4jBreaker(io.github.resilience4j.circuitbreaker.CircuitBreaker breaker) {
         this.breaker = requireNonNull(breaker, "breaker");
         breaker.getEventPublisher()
+                .onSuccess(call -> succeededAt = System.nanoTime())
                 .onStateTransition(change -> listeners.values().forEach(Runnable::run));
     }
 
@@ -124,6 +127,21 @@ public final class Resilience4jBreaker implements CircuitBreaker {
     @Override
     public void notBegun() {
         breaker.releasePermission();
+    }
+
+    /** Returns true if this breaker counts the failure, can open, and has seen no success within the time. */
+    @Override
+    public boolean suspectsOutage(Throwable failure, Duration sinceLastFailure) {
+        var settings = breaker.getCircuitBreakerConfig();
+        var success = succeededAt;
+        boolean canOpen = switch (breaker.getState()) {
+            case DISABLED, METRICS_ONLY -> false;
+            case CLOSED, OPEN, FORCED_OPEN, HALF_OPEN -> true;
+        };
+        return canOpen
+                && !settings.getIgnoreExceptionPredicate().test(failure)
+                && settings.getRecordExceptionPredicate().test(failure)
+                && (success == null || System.nanoTime() - success >= sinceLastFailure.toNanos());
     }
 
     @Override

@@ -163,6 +163,7 @@ public final class BreakerGate {
         private final boolean probe;
         private final AtomicBoolean told = new AtomicBoolean();
         private volatile @Nullable Long began;
+        private volatile @Nullable Throwable reported;
 
         private Permit(@Nullable CircuitBreaker breaker, @Nullable BreakerGate gate, boolean probe) {
             this.breaker = breaker;
@@ -173,6 +174,17 @@ public final class BreakerGate {
         /** Returns whether a failure counts as an attempt. During an outage that the breaker knows of, it does not. */
         public boolean counts() {
             return breaker == null || (!probe && breaker.state() == State.CLOSED);
+        }
+
+        /** Returns whether the breaker has heard of a failure of this attempt. */
+        public boolean hasFailed() {
+            return reported != null;
+        }
+
+        /** Asks the breaker about the failure of this attempt. See {@link CircuitBreaker#suspectsOutage}. */
+        public boolean suspectsOutage(Duration sinceLastFailure) {
+            var failure = reported;
+            return breaker != null && failure != null && breaker.suspectsOutage(failure, sinceLastFailure);
         }
 
         /** Returns a handler that reports its success or failure to the breaker. */
@@ -206,7 +218,9 @@ public final class BreakerGate {
         /** Reports a failure of the handler, unless the handler has not begun or its result is reported already. */
         public void failed(Throwable failure) {
             var start = began;
-            if (breaker != null && start != null && !told.getAndSet(true)) breaker.failed(since(start), failure);
+            if (breaker == null || start == null || told.getAndSet(true)) return;
+            reported = failure;
+            breaker.failed(since(start), failure);
         }
 
         private Duration since(long began) {

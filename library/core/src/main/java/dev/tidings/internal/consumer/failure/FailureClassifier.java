@@ -54,6 +54,7 @@ public final class FailureClassifier {
     private final boolean comesBack;
     private final boolean logsFrames;
     private final RepeatedFailures repeated;
+    private final SuspectedOutages outages;
     private final Stopping stopping;
     private final Environment environment;
 
@@ -75,6 +76,7 @@ public final class FailureClassifier {
         this.comesBack = destination == Destination.STORE;
         this.logsFrames = destination != Destination.LOG;
         this.repeated = repeated;
+        this.outages = new SuspectedOutages(environment);
         this.stopping = stopping;
         this.environment = environment;
     }
@@ -174,15 +176,16 @@ public final class FailureClassifier {
     private AttemptOutcome retry(Attempt attempt, Throwable failure) {
         logIfNew(attempt, failure);
         if (failure instanceof HandlerTimeoutException) attempt.permit().failed(failure);
-        var after = attempt.permit().counts()
-                ? policy.after(failure, attempt.number(), environment.random())
-                : policy.afterUncounted(failure);
+        boolean counts = outages.counts(attempt, comesBack && policy.hasRunOut(failure, attempt.number()));
+        var after =
+                counts ? policy.after(failure, attempt.number(), environment.random()) : policy.afterUncounted(failure);
         if (after.isEmpty() || (!comesBack && !after.get().isZero()))
             return dead(FailureReport.deadLetter(
                     attempt.number(), HANDLER_FAILED, FailureReport.detailOf(failure), failure));
         if (after.get().isZero() && !stopping.begun()) return new AttemptOutcome.RetryNow(failure);
         if (!comesBack) return new AttemptOutcome.Wait(Duration.ZERO, failure); // the broker takes it back
-        return new AttemptOutcome.Failed(FailureReport.retry(attempt.counted(), failure, after.get()));
+        return new AttemptOutcome.Failed(
+                FailureReport.retry(counts ? attempt.number() : attempt.number() - 1, failure, after.get()));
     }
 
     /** Returns the failure after repeated internal errors. */

@@ -59,6 +59,12 @@ public record RetryPolicy(Backoff usual, List<Rule> rules) {
                         : usual.initial());
     }
 
+    /** Returns whether the retries are used up. False if the policy grants none, or the handler has chosen the delay. */
+    boolean hasRunOut(Throwable failure, int attempts) {
+        int granted = backoffFor(failure).attempts();
+        return granted > 1 && attempts >= granted && !(failure instanceof RetryAfter);
+    }
+
     /**
      * Returns how many attempts in a row may end with their process. The limit is 10, even if a handler may fail more
      * often.

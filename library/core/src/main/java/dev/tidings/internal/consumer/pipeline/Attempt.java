@@ -12,11 +12,6 @@ import java.time.Duration;
  */
 public record Attempt(InboundMessage message, int number, BreakerGate.Permit permit) {
 
-    /** Returns how many attempts are used up if this one fails. */
-    public int counted() {
-        return permit.counts() ? number : number - 1;
-    }
-
     /** Returns how many attempts before this one ended with their process; 0 after a failure here. */
     public int deaths() {
         var claim = message.claim();
