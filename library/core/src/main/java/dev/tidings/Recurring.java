@@ -16,6 +16,10 @@ import java.util.regex.Pattern;
  * <p><b>Downtime.</b> A tick that is late is still published. It is skipped only if it is more than ten minutes late
  * and a later tick is due as well. The first start publishes no tick of the past.
  *
+ * <p><b>One at a time.</b> In each queue, the handler of a tick begins only when no other tick of this name is running
+ * on any instance. Late ticks may run in any order. A tick that waits for its retry, or is a dead letter, holds up no
+ * other. For a broadcast or a subscriber without a store, this holds within each instance. See {@link #allowOverlap()}.
+ *
  * <p><b>Daylight saving.</b> If the clock skips the time of a tick, the tick comes when the clock jumps. If the clock
  * shows the time twice, the tick comes the first time. An expression for all 24 hours keeps its rhythm in real time.
  *
@@ -31,6 +35,7 @@ public final class Recurring {
     private final ZoneId zone;
     private final Class<? extends Record> type;
     private final Function<ZonedDateTime, ? extends Record> message;
+    private final boolean allowsOverlap;
 
     private Recurring(
             String name,
@@ -43,6 +48,16 @@ public final class Recurring {
         this.zone = requireNonNull(zone, "zone");
         this.type = requireNonNull(type, "type");
         this.message = requireNonNull(message, "message");
+        this.allowsOverlap = false;
+    }
+
+    private Recurring(Recurring other, boolean allowsOverlap) {
+        this.name = other.name;
+        this.cron = other.cron;
+        this.zone = other.zone;
+        this.type = other.type;
+        this.message = other.message;
+        this.allowsOverlap = allowsOverlap;
     }
 
     /**
@@ -66,6 +81,16 @@ public final class Recurring {
             throw new ConfigurationException("Recurring message " + name + " has the cron expression '"
                     + LogText.of(cron) + "': " + LogText.of(e.getMessage()) + ".");
         }
+    }
+
+    /** Returns a recurring message whose ticks may be handled at the same time, like any other messages. */
+    public Recurring allowOverlap() {
+        return new Recurring(this, true);
+    }
+
+    /** Returns whether several ticks may be handled at the same time. Default false. */
+    public boolean allowsOverlap() {
+        return allowsOverlap;
     }
 
     public String name() {

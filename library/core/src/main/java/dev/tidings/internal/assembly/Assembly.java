@@ -279,6 +279,7 @@ public final class Assembly {
                 store == null ? null : store.unhandled(),
                 store == null ? null : new Horizon(store, environment).guard(store.answers()),
                 store == null ? null : store.pauses(),
+                store == null ? null : store.recurrences(),
                 exchanges,
                 blueprint.settings().limits(),
                 listeners,

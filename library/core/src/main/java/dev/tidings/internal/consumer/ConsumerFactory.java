@@ -30,6 +30,7 @@ import dev.tidings.internal.consumer.pipeline.HandlerRunner;
 import dev.tidings.internal.consumer.pipeline.Handlers;
 import dev.tidings.internal.monitoring.Listeners;
 import dev.tidings.internal.monitoring.MessageCounts;
+import dev.tidings.internal.recurring.TickTurns;
 import dev.tidings.internal.transaction.ConnectionLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,11 +87,12 @@ final class ConsumerFactory {
         var handlers = Handlers.of(handled, subscription.handlings(), parts.answers(), parts.format())
                 .and(subscription.handlers().byPattern(), parts.format());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
-        var runner = new HandlerRunner(queue, receiver, handlers, calls, parts.tracing(), subscription.jointHandler());
         var counts = parts.counts().of(queue);
         var report = new AttemptReport(queue, parts.listeners(), counts, environment);
         var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);
         var joint = subscription.jointHandler();
+        var ticks = new TickTurns(broadcast == null ? parts.recurrences() : null, parts.unitOfWork(), environment);
+        var runner = new HandlerRunner(queue, batching, ticks, joint);
         var batches = (once == null && joint == null) || subscription.batch() == 1
                 ? null
                 : new BatchRunner(queue, batching, joint, FailureClassifier::isOwnOutage);

@@ -27,6 +27,7 @@ import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.Inbox;
+import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Unhandled;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -81,6 +82,7 @@ public final class Consumers {
      * @param unhandled null if failed messages go to the broker
      * @param answers null if no command is answered
      * @param pauses null without a store
+     * @param recurrences null if ticks take turns only within this instance
      */
     public record Parts(
             Broker broker,
@@ -90,6 +92,7 @@ public final class Consumers {
             @Nullable Unhandled unhandled,
             @Nullable Answers answers,
             @Nullable Pauses pauses,
+            @Nullable Recurrences recurrences,
             ExchangePast exchanges,
             Limits limits,
             Listeners listeners,

@@ -168,6 +168,11 @@ final class MessageProcessor {
                     message.stalled();
                     yield waited(delay, ++waits);
                 }
+                case AttemptOutcome.OutOfTurn(var note) -> {
+                    if (postponement != null) failures.store(message, note);
+                    else message.stalled();
+                    yield postponement == null && waited(requireNonNull(note.retryAfter()), 1);
+                }
                 case AttemptOutcome.RetryNow(var cause) -> {
                     attempt++;
                     yield true;

@@ -123,9 +123,10 @@ final class Ticker implements BackgroundTask.Pass {
      */
     private boolean move(@Nullable Position from, Position to, @Nullable Record data) throws Exception {
         var name = recurring.name();
-        var options = PublishOptions.none()
+        var plain = PublishOptions.none()
                 .id(Ticks.id(parts.source(), name, to.last()))
                 .time(to.last());
+        var options = recurring.allowsOverlap() ? plain : plain.extension(TickTurns.EXTENSION, name);
         try {
             return parts.unitOfWork().bookkeeping().call(null, tx -> {
                 if (!positions.replace(tx.connection(), parts.source(), name, from, to)) return false;

@@ -44,7 +44,7 @@ final class TestTables {
         with message as (
             select *, concat(coalesce(type, 'a message'), ' id=', message_id, ' in ', queue) as name,
                    concat(reason, ': ', detail, case when strpos(detail, exception) = 0 then ' (' || exception || ')' end) as why,
-                   state = 'RETRY' and (due_at <= clock_timestamp() or attempts > ended) as is_busy
+                   state = 'RETRY' and (due_at <= clock_timestamp() or attempts > ended or reason = 'postponed') as is_busy
               from {schema}.unhandled where state <> 'DISCARDED' order by id)
         select concat(type, ' id=', message_id, ' is in the outbox', ': ' || reason) as text, '' as queue, '' as loop,
                case when given_up_at is not null then concat('outbox ', lane, ' ', id) end as key

@@ -125,8 +125,14 @@ public final class IdempotentReceiver {
     /** Returns null if a handler's messages get random ids. Without the inbox, each copy has effects of its own. */
     public StableIds.@Nullable Origin originOf(Message<?> message) {
         if (memory == null || !unitOfWork.hasStableIds()) return null;
-        var name = memory.inbox() instanceof LinkedInbox linked ? linked.firstNameOf(queue, message.type()) : queue;
-        return StableIds.Origin.ofMessage(name, message);
+        return StableIds.Origin.ofMessage(firstQueueOf(message), message);
+    }
+
+    /** Returns the name of the queue that first handled the type of this message. A rename does not change it. */
+    public String firstQueueOf(Message<?> message) {
+        return memory != null && memory.inbox() instanceof LinkedInbox linked
+                ? linked.firstNameOf(queue, message.type())
+                : queue;
     }
 
     /**

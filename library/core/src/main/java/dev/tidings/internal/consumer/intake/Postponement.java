@@ -98,6 +98,12 @@ public final class Postponement {
         }
     }
 
+    /** Returns the note for a tick that waits in the store for its turn. */
+    public static Failure outOfTurn(int attempts, int deaths, Duration delay) {
+        var detail = "another tick was running; this is not an attempt";
+        return new Failure(attempts, deaths, REASON, detail, null, null, delay, false);
+    }
+
     private DeduplicationResult lookUp(InboundMessage inbound, Message<?> message) throws InterruptedException {
         var known = memory;
         if (known == null) return DeduplicationResult.UNSEEN;

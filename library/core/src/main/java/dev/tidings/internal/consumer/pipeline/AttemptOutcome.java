@@ -30,6 +30,9 @@ public sealed interface AttemptOutcome {
      */
     record Wait(Duration delay, Throwable cause) implements AttemptOutcome {}
 
+    /** Another tick of the same recurring message is running. The same attempt follows after the delay of the note. */
+    record OutOfTurn(Failure note) implements AttemptOutcome {}
+
     /** The handler failed, and its next attempt is due at once. */
     record RetryNow(Throwable cause) implements AttemptOutcome {}
 

@@ -59,6 +59,7 @@ public final class AttemptReport {
             case AttemptOutcome.Done(var result, var swallowed) -> tell(attempt, result, nameOf(swallowed), began);
             case AttemptOutcome.Stored stored -> {} // the attempt follows from the store
             case AttemptOutcome.Wait(var delay, var cause) -> tell(attempt, Result.POSTPONED, nameOf(cause), began);
+            case AttemptOutcome.OutOfTurn waiting -> {} // no attempt has begun
             case AttemptOutcome.RetryNow(var cause) -> tell(attempt, Result.FAILED, nameOf(cause), began);
             case AttemptOutcome.Failed(var failure) -> tell(attempt, Result.FAILED, errorOf(failure), began);
         }
@@ -119,6 +120,7 @@ public final class AttemptReport {
             case AttemptOutcome.Stored stored -> {}
             case AttemptOutcome.Wait(var delay, var cause) ->
                 log.warn("attempt postponed for {}; retry in {} ms: {}", attempt, delay.toMillis(), LogText.of(cause));
+            case AttemptOutcome.OutOfTurn waiting -> log.debug("tick waits for another, {}", attempt);
             case AttemptOutcome.RetryNow(var cause) ->
                 log.warn("attempt {} failed for {}; retry now: {}", attempt.number(), attempt, LogText.of(cause));
             case AttemptOutcome.Failed(var failure) -> {

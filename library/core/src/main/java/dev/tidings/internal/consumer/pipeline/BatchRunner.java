@@ -15,6 +15,7 @@ import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
+import dev.tidings.internal.recurring.TickTurns;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.TransactionSettings;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles several messages in one transaction. If a handler fails, the batch splits at its message. The failure
  * of a list names no message, so the batch splits in the middle. Messages that are
- * unreadable, redelivered, duplicates or failed are left to be handled alone. Thread-safe.
+ * unreadable, redelivered, duplicates, ticks or failed are left to be handled alone. Thread-safe.
  */
 public final class BatchRunner {
 
@@ -201,7 +202,7 @@ public final class BatchRunner {
         for (var inbound : messages) {
             if (inbound.claim() != null || inbound.redelivered() || !isHere(inbound)) continue;
             var content = inbound.contentForAttempt();
-            if (content.message() != null && content.failure() == null)
+            if (content.message() != null && content.failure() == null && !TickTurns.mustRunAlone(content.message()))
                 plain.add(new Item(inbound, content, content.message()));
         }
         return plain;

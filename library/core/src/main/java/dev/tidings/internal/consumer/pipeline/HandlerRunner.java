@@ -10,10 +10,13 @@ import dev.tidings.internal.consumer.intake.Admission;
 import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
+import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.ReturnAddress;
+import dev.tidings.internal.recurring.TickTurns;
+import dev.tidings.internal.recurring.TickTurns.Turn;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.OwnedTransaction;
@@ -40,20 +43,16 @@ public final class HandlerRunner {
     private final IdempotentReceiver receiver;
     private final Handlers handlers;
     private final HandlerCalls calls;
+    private final TickTurns ticks;
     private final @Nullable JointHandler joint;
 
-    public HandlerRunner(
-            String queue,
-            IdempotentReceiver receiver,
-            Handlers handlers,
-            HandlerCalls calls,
-            MessageTracing tracing,
-            @Nullable JointHandler joint) {
+    public HandlerRunner(String queue, BatchRunner.Parts parts, TickTurns ticks, @Nullable JointHandler joint) {
         this.queue = queue;
-        this.tracing = tracing;
-        this.receiver = receiver;
-        this.handlers = handlers;
-        this.calls = calls;
+        this.tracing = parts.tracing();
+        this.receiver = parts.receiver();
+        this.handlers = parts.handlers();
+        this.calls = parts.calls();
+        this.ticks = ticks;
         this.joint = joint;
     }
 
@@ -69,10 +68,13 @@ public final class HandlerRunner {
         return switch (admit(attempt, message)) {
             case Admission.Handle() -> {
                 var bound = handlerOf(attempt, message, content.failure());
-                yield calls.run(
-                        message,
-                        bound.settings(),
-                        call -> LogContext.around(message, () -> trace(attempt, message, content, bound, call)));
+                try (var turn = turnOf(attempt, message)) {
+                    if (turn == null) yield outOfTurn(attempt, message);
+                    yield calls.run(
+                            message,
+                            bound.settings(),
+                            call -> trace(attempt, message, () -> handle(attempt, content, bound, call, turn)));
+                }
             }
             case Admission.Duplicate() -> answerAgain(attempt, message, content);
             case Admission.Skip() -> SKIPPED;
@@ -82,16 +84,35 @@ public final class HandlerRunner {
         };
     }
 
+    /** Returns null if the message is a tick that must wait for another. A tick that starts a saga waits for none. */
+    private @Nullable Turn turnOf(Attempt attempt, Message<?> message) throws Exception {
+        if (joint != null || !TickTurns.mustRunAlone(message)) return Turn.FREE;
+        try {
+            return ticks.take(
+                    receiver.firstQueueOf(message), message, attempt.message().claim() == null);
+        } catch (Exception e) {
+            throw NotBegunException.of(e);
+        }
+    }
+
+    private AttemptOutcome outOfTurn(Attempt attempt, Message<?> tick) {
+        return new AttemptOutcome.OutOfTurn(
+                Postponement.outOfTurn(attempt.number() - 1, attempt.deaths(), ticks.delayOf(queue, tick)));
+    }
+
     /** A restored saga has lost the first answer, and would undo finished work without it. */
     private AttemptOutcome answerAgain(Attempt attempt, Message<?> message, Content content) throws Exception {
         if (content.failure() != null || !message.extensions().containsKey(ReturnAddress.REPEATS)) return DUPLICATE;
         var bound = handlers.of(message, attempt.message().incoming());
         var repeat = bound.repeat();
         if (repeat == null) return DUPLICATE;
-        return calls.run(message, bound.settings(), call -> {
-            call(repeat, bound, attempt, content, call);
-            return DUPLICATE;
-        });
+        return calls.run(
+                message,
+                bound.settings(),
+                call -> LogContext.around(message, () -> {
+                    call(repeat, bound, attempt, content, call);
+                    return DUPLICATE;
+                }));
     }
 
     private Handling.Bound handlerOf(Attempt attempt, Message<?> message, @Nullable Throwable unreadable)
@@ -114,20 +135,18 @@ public final class HandlerRunner {
         }
     }
 
-    private AttemptOutcome trace(
-            Attempt attempt, Message<?> message, Content content, Handling.Bound bound, HandlerCall call)
-            throws Exception {
-        if (tracing.equals(MessageTracing.NONE)) return handle(attempt, message, content, bound, call);
+    /** Runs on the handler's thread, which has no log context yet. */
+    private AttemptOutcome trace(Attempt attempt, Message<?> message, Callable<AttemptOutcome> work) throws Exception {
+        if (tracing.equals(MessageTracing.NONE)) return LogContext.around(message, work);
         boolean stored = attempt.message().claim() != null;
         var handled = new HandledMessages(queue, List.of(message), attempt.number(), stored);
-        return tracing.handle(
-                handled, () -> LogContext.inSpan(tracing, () -> handle(attempt, message, content, bound, call)));
+        return LogContext.around(message, () -> tracing.handle(handled, () -> LogContext.inSpan(tracing, work)));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
     private <T> AttemptOutcome handle(
-            Attempt attempt, Message<T> message, Content content, Handling.Bound bound, HandlerCall call)
-            throws Exception {
+            Attempt attempt, Content content, Handling.Bound bound, HandlerCall call, Turn turn) throws Exception {
+        var message = requireNonNull(content.message());
         var intent = (MessageHandler<T>) bound.intent();
         var incoming = bound.isBookkeeping()
                 ? attempt.message().withAttributes()
@@ -142,6 +161,7 @@ public final class HandlerRunner {
                 handler.on(current, tx);
                 swallowed.set(
                         requireNonNull(OwnedTransaction.behind(tx)).failures().takeOfHandler());
+                turn.requireHeld(tx);
                 isSettled.set(receiver.remember(tx, attempt.message(), message));
             };
             call(once, bound, attempt, content, call);
