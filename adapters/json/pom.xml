@@ -21,9 +21,10 @@
       <groupId>com.ethlo.time</groupId>
       <artifactId>itu</artifactId>
     </dependency>
+    <!-- Direct, so that it wins over the older Jackson of a library that a program in plain Java names later. -->
     <dependency>
-      <groupId>dev.tidings</groupId>
-      <artifactId>tidings-jackson</artifactId>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -9,7 +9,7 @@
   </parent>
 
   <!-- Maven takes the nearest version, and the first of two that are equally near. Libraries get Jackson through this
-       module, one step further away. So a starter's version wins wherever an application names the starter. -->
+       module, one step further away. So a starter's version wins even if an application names them first. -->
   <artifactId>tidings-jackson</artifactId>
   <name>Tidings: Jackson</name>
   <description>The version of Jackson that Tidings' libraries bring. It has no code, and applications do not name it</description>

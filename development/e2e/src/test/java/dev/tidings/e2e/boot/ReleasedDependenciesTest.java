@@ -33,6 +33,7 @@ class ReleasedDependenciesTest {
             List.of(OLDEST_BOOT, Boot.SUPPORTED.getLast().version());
 
     private static final String FIRST_STARTER = "spring-boot-starter";
+    private static final String JSON = "json";
     private static final String JDBC = "org.springframework.boot:spring-boot-starter-jdbc";
 
     private static final List<String> NOT_FOR_APPLICATIONS = List.of("cli", "jackson");
@@ -117,7 +118,8 @@ class ReleasedDependenciesTest {
                 for (var module : BROUGHT.keySet()) {
                     if (module.startsWith(FIRST_STARTER) || NOT_FOR_APPLICATIONS.contains(module)) continue;
                     var projects = starter.equals(FIRST_STARTER) ? publishing : resolving;
-                    projects.add(SmallProject.of(boot, module, starter).with(JDBC));
+                    if (!module.equals(JSON) || !boot.equals(OLDEST_BOOT))
+                        projects.add(SmallProject.of(boot, module, starter).with(JDBC));
                     projects.add(SmallProject.of(boot, starter, module).with(JDBC));
                 }
         return check("pairs", resolving, publishing);
@@ -145,6 +147,29 @@ class ReleasedDependenciesTest {
         var output = project.run(SmallProject.resolve("annotations", List.of(project)), "PublishesInPlainJava");
 
         assertThat(output).containsSubsequence("jackson-annotations:2.22", "Started", "jackson-annotations:2.22");
+    }
+
+    @Test
+    void plain_java_keeps_its_jackson_although_a_later_library_brings_an_older_one() throws Exception {
+        var project = SmallProject.of(null, "postgres", JSON, "testkit")
+                .with("net.logstash.logback:logstash-logback-encoder:9.0");
+
+        var reactor = SmallProject.resolve("older-jackson", List.of(project));
+
+        assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains("jackson-databind-3.2."));
+        assertThat(project.run(reactor, "PublishesInPlainJava")).doesNotContain("Exception");
+    }
+
+    /** For Maven, the starter is such a later library. */
+    @Test
+    void json_before_the_starter_is_told_the_annotations_that_make_it_work_on_the_oldest_boot() throws Exception {
+        var project = SmallProject.of(OLDEST_BOOT, JSON, FIRST_STARTER).with(JDBC);
+        var advised = project.with(JDBC, "com.fasterxml.jackson.core:jackson-annotations:2.22");
+
+        assertThat(publish(SmallProject.resolve("json-first", List.of(project)), project))
+                .containsSubsequence("jackson-annotations:2.22", "Started Publishes");
+        assertThat(publish(SmallProject.resolve("json-advised", List.of(advised)), advised))
+                .contains("Arrived: ");
     }
 
     private static Stream<String> starters() {
