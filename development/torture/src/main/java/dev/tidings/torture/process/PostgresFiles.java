@@ -17,6 +17,11 @@ public record PostgresFiles(Path directory) {
     public void killServer() throws IOException {
         var postmaster = postmaster();
         if (postmaster.isEmpty()) return;
+        // A child that began after the list was made would keep the shared memory, and prevent the next start.
+        new ProcessBuilder("kill", "-STOP", String.valueOf(postmaster.get().pid()))
+                .start()
+                .onExit()
+                .join();
         var server = new ArrayList<>(postmaster.get().children().toList());
         server.addFirst(postmaster.get()); // first, so that it does not restart the others
         server.forEach(ProcessHandle::destroyForcibly);
