@@ -23,8 +23,8 @@
     </dependency>
     <!-- For the properties of messages, in a column that people can read. -->
     <dependency>
-      <groupId>dev.tidings</groupId>
-      <artifactId>tidings-jackson</artifactId>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -8,11 +8,16 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <!-- Maven takes the nearest version, and the first of two that are equally near. Libraries get Jackson through this
-       module, one step further away. So a starter's version wins even if an application names them first. -->
+  <!-- Maven takes the nearest version, and the first of two that are equally near. Libraries that an application names
+       beside a starter or tidings-json get Jackson through this module, one step further away, so that theirs wins. -->
   <artifactId>tidings-jackson</artifactId>
   <name>Tidings: Jackson</name>
   <description>The version of Jackson that Tidings' libraries bring. It has no code, and applications do not name it</description>
+
+  <properties>
+    <!-- Wins on Spring Boot 3.5 if the starter comes through another module of the application. -->
+    <jackson.version>${jackson-of-boot.version}</jackson.version>
+  </properties>
 
   <dependencies>
     <dependency>

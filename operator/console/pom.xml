@@ -13,6 +13,8 @@
   <description>Web pages and a JSON API for the people who run the services</description>
 
   <properties>
+    <!-- An application on Spring Boot 3.5 gets this version if it names the console before the starter. -->
+    <jackson.version>${jackson-of-boot.version}</jackson.version>
     <tests.priority>1</tests.priority>
   </properties>
 
@@ -38,8 +40,8 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>dev.tidings</groupId>
-      <artifactId>tidings-jackson</artifactId>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

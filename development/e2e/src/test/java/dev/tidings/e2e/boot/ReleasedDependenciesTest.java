@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Maven gives a user's project all that a release gave it, in versions that work together. */
 @Tag("release-versions")
@@ -33,8 +35,10 @@ class ReleasedDependenciesTest {
             List.of(OLDEST_BOOT, Boot.SUPPORTED.getLast().version());
 
     private static final String FIRST_STARTER = "spring-boot-starter";
-    private static final String JSON = "json";
     private static final String JDBC = "org.springframework.boot:spring-boot-starter-jdbc";
+
+    /** Plain Java names these modules, and a starter brings them or has no use for them. */
+    private static final List<String> WITH_NEWEST_JACKSON = List.of("json", "postgres", "operations");
 
     private static final List<String> NOT_FOR_APPLICATIONS = List.of("cli", "jackson");
 
@@ -118,7 +122,7 @@ class ReleasedDependenciesTest {
                 for (var module : BROUGHT.keySet()) {
                     if (module.startsWith(FIRST_STARTER) || NOT_FOR_APPLICATIONS.contains(module)) continue;
                     var projects = starter.equals(FIRST_STARTER) ? publishing : resolving;
-                    if (!module.equals(JSON) || !boot.equals(OLDEST_BOOT))
+                    if (!WITH_NEWEST_JACKSON.contains(module) || !boot.equals(OLDEST_BOOT))
                         projects.add(SmallProject.of(boot, module, starter).with(JDBC));
                     projects.add(SmallProject.of(boot, starter, module).with(JDBC));
                 }
@@ -149,10 +153,14 @@ class ReleasedDependenciesTest {
         assertThat(output).containsSubsequence("jackson-annotations:2.22", "Started", "jackson-annotations:2.22");
     }
 
-    @Test
-    void plain_java_keeps_its_jackson_although_a_later_library_brings_an_older_one() throws Exception {
-        var project = SmallProject.of(null, "postgres", JSON, "testkit")
-                .with("net.logstash.logback:logstash-logback-encoder:9.0");
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "postgres"})
+    void plain_java_keeps_its_jackson_although_a_later_library_brings_an_older_one(String first) throws Exception {
+        var project = SmallProject.of(null, "kafka", first)
+                .with(
+                        "net.logstash.logback:logstash-logback-encoder:9.0",
+                        "dev.tidings:tidings-contracts:@tidings@",
+                        "dev.tidings:tidings-testkit:@tidings@");
 
         var reactor = SmallProject.resolve("older-jackson", List.of(project));
 
@@ -163,13 +171,24 @@ class ReleasedDependenciesTest {
     /** For Maven, the starter is such a later library. */
     @Test
     void json_before_the_starter_is_told_the_annotations_that_make_it_work_on_the_oldest_boot() throws Exception {
-        var project = SmallProject.of(OLDEST_BOOT, JSON, FIRST_STARTER).with(JDBC);
+        var project = SmallProject.of(OLDEST_BOOT, "json", FIRST_STARTER).with(JDBC);
         var advised = project.with(JDBC, "com.fasterxml.jackson.core:jackson-annotations:2.22");
 
         assertThat(publish(SmallProject.resolve("json-first", List.of(project)), project))
                 .containsSubsequence("jackson-annotations:2.22", "Started Publishes");
         assertThat(publish(SmallProject.resolve("json-advised", List.of(advised)), advised))
                 .contains("Arrived: ");
+    }
+
+    /** A starter that comes through another module of the application is too far away to win. */
+    @ParameterizedTest
+    @ValueSource(strings = {"console", "kafka"})
+    void a_module_for_spring_brings_a_jackson_that_fits_the_oldest_boot(String first) throws Exception {
+        var project = SmallProject.of(OLDEST_BOOT, first);
+
+        var reactor = SmallProject.resolve("distant-starter", List.of(project));
+
+        assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains("jackson-databind-3.1."));
     }
 
     private static Stream<String> starters() {
