@@ -50,10 +50,10 @@ public interface CircuitBreaker {
 
     /**
      * Returns whether a failure may belong to an outage, although too few calls have failed to open this circuit breaker.
-     * Tidings asks after the last attempt of a message. If the answer is true, the attempt does not count. Default false.
+     * Tidings asks after the last attempt of a message. While the answer is true, it repeats that attempt for up to an hour, and
+     * does not report these repetitions to {@link #failed}. Default false.
      *
-     * @param failure already reported to {@link #failed}
-     * @param sinceLastFailure the time since the message failed before; zero if it is unknown. A call that has succeeded
+     * @param sinceLastFailure the time since the message failed before; a second if it is unknown. A call that has succeeded
      *     within this time shows that there is no outage
      */
     default boolean suspectsOutage(Throwable failure, Duration sinceLastFailure) {

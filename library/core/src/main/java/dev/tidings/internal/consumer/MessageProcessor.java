@@ -276,6 +276,7 @@ final class MessageProcessor {
     @SuppressWarnings("CatchingUnchecked") // an Error of one handler must not end the consumer
     private AttemptOutcome run(Attempt attempt) {
         try {
+            classifier.prepare(attempt);
             return runner.run(attempt);
         } catch (Throwable e) {
             return classifier.outcomeOf(attempt, e);

@@ -50,7 +50,8 @@ class QuietOutageTest {
     void a_message_that_fails_while_others_succeed_becomes_a_dead_letter() {
         var tidings = start(breaker);
         publish(tidings, "faulty");
-        await().until(() -> breaker.state() != State.CLOSED);
+        await().until(() -> failures.get() > 14);
+        assertThat(breaker.state()).as("other callers share the breaker").isEqualTo(State.CLOSED);
 
         publish(tidings, "sound");
 

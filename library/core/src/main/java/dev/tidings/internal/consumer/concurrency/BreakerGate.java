@@ -164,6 +164,7 @@ public final class BreakerGate {
         private final AtomicBoolean told = new AtomicBoolean();
         private volatile @Nullable Long began;
         private volatile @Nullable Throwable reported;
+        private volatile boolean withholdsFailure;
 
         private Permit(@Nullable CircuitBreaker breaker, @Nullable BreakerGate gate, boolean probe) {
             this.breaker = breaker;
@@ -176,7 +177,12 @@ public final class BreakerGate {
             return breaker == null || (!probe && breaker.state() == State.CLOSED);
         }
 
-        /** Returns whether the breaker has heard of a failure of this attempt. */
+        /** Keeps a failure of this attempt from opening the breaker. */
+        public void withholdFailure() {
+            withholdsFailure = breaker != null;
+        }
+
+        /** Returns whether the handler has failed in a way that concerns the breaker. */
         public boolean hasFailed() {
             return reported != null;
         }
@@ -220,7 +226,8 @@ public final class BreakerGate {
             var start = began;
             if (breaker == null || start == null || told.getAndSet(true)) return;
             reported = failure;
-            breaker.failed(since(start), failure);
+            if (withholdsFailure) breaker.notBegun();
+            else breaker.failed(since(start), failure);
         }
 
         private Duration since(long began) {

@@ -20,6 +20,8 @@ import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.store.Failure;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,6 +101,11 @@ public final class FailureClassifier {
                 null);
     }
 
+    /** Call it before each attempt. */
+    public void prepare(Attempt attempt) {
+        outages.prepare(attempt);
+    }
+
     public AttemptOutcome outcomeOf(Attempt attempt, Throwable thrown) {
         var failure = thrown instanceof NotBegunException notBegun ? notBegun.failure() : thrown;
         return switch (failure) {
@@ -176,7 +183,13 @@ public final class FailureClassifier {
     private AttemptOutcome retry(Attempt attempt, Throwable failure) {
         logIfNew(attempt, failure);
         if (failure instanceof HandlerTimeoutException) attempt.permit().failed(failure);
-        boolean counts = outages.counts(attempt, comesBack && policy.hasRunOut(failure, attempt.number()));
+        boolean counts = attempt.permit().counts();
+        var repetition =
+                outages.repetitionOf(attempt, counts && comesBack && policy.hasRunOut(failure, attempt.number()));
+        if (repetition != null) {
+            var delay = Collections.max(List.of(repetition, policy.usual().initial()));
+            return new AttemptOutcome.Failed(FailureReport.retry(attempt.number() - 1, failure, delay));
+        }
         var after =
                 counts ? policy.after(failure, attempt.number(), environment.random()) : policy.afterUncounted(failure);
         if (after.isEmpty() || (!comesBack && !after.get().isZero()))

@@ -1,5 +1,7 @@
 package dev.tidings.internal.consumer.failure;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.tidings.internal.consumer.pipeline.Attempt;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
@@ -7,15 +9,22 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a failure behind a circuit breaker counts as an attempt. Thread-safe.
+ * Lets a message wait through an outage that its circuit breaker has not noticed. Thread-safe.
  *
  * <p>On a quiet queue, a message runs out of attempts before the breaker has seen enough calls to open. So its last attempt
- * is repeated while the breaker suspects an outage, and these calls open the breaker. If another call succeeds between
- * two failures of the message, the fault is in the message, and the attempt counts.
+ * is repeated while the breaker suspects an outage. If another call succeeds between two failures of the message, the
+ * fault is in the message, and the attempt counts. The repetitions do not open the breaker, because one faulty message
+ * would then shut out all other callers.
  */
 final class SuspectedOutages {
 
-    /** So many failing messages open a breaker without help. */
+    private static final Duration LONGEST_OUTAGE = Duration.ofHours(1);
+    private static final Duration SHORTEST_DELAY = Duration.ofMillis(10);
+    private static final Duration LONGEST_DELAY = Duration.ofMinutes(1);
+
+    /** Stands for the time since a failure that this instance has not seen, or has forgotten. */
+    private static final Duration UNKNOWN_GAP = Duration.ofSeconds(1);
+
     private static final int CAPACITY = 1_000;
 
     private final Environment environment;
@@ -23,32 +32,52 @@ final class SuspectedOutages {
     /** By message, the least recently used first. Guarded by this. */
     private final LinkedHashMap<String, Failed> lastFailures = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** @param wasSpared whether this failure would have made the message a dead letter */
-    private record Failed(long at, boolean wasSpared) {}
+    /** @param sparedSince null unless the message has used up its attempts */
+    private record Failed(long at, @Nullable Long sparedSince) {}
 
     SuspectedOutages(Environment environment) {
         this.environment = environment;
     }
 
-    /** @param isLast whether the message becomes a dead letter if this attempt counts */
-    boolean counts(Attempt attempt, boolean isLast) {
-        var permit = attempt.permit();
-        boolean counts = permit.counts();
-        var message = attempt.message().decoded();
-        if (!permit.hasFailed() || message == null) return counts;
-        var key = message.source() + " " + message.id();
-        long now = environment.nanoTime();
-        var before = remember(key, new Failed(now, false));
-        // A spared message may have opened the breaker alone. Its probes would keep it open for ever.
-        if (!isLast || !(counts || (before != null && before.wasSpared()))) return counts;
-        if (!permit.suspectsOutage(Duration.ofNanos(before == null ? 0 : now - before.at()))) return true;
-        remember(key, new Failed(now, true));
-        return false;
+    /** Call it before each attempt. */
+    void prepare(Attempt attempt) {
+        var claim = attempt.message().claim();
+        var key = claim == null ? null : claim.message().key();
+        var before = key == null ? null : lastOf(key.source() + " " + key.id());
+        if (before != null && before.sparedSince() != null) attempt.permit().withholdFailure();
     }
 
-    private synchronized @Nullable Failed remember(String key, Failed failure) {
-        var before = lastFailures.put(key, failure);
+    /**
+     * Notes a failure. Returns the delay after which its attempt is repeated, or null if the usual rules apply.
+     *
+     * @param isLast whether the message becomes a dead letter if this attempt counts
+     */
+    @Nullable
+    Duration repetitionOf(Attempt attempt, boolean isLast) {
+        var message = attempt.message().decoded();
+        if (!attempt.permit().hasFailed() || message == null) return null;
+        var key = message.source() + " " + message.id();
+        long now = environment.nanoTime();
+        var before = lastOf(key);
+        var gap = before == null ? UNKNOWN_GAP : Duration.ofNanos(now - before.at());
+        long since = before == null ? now : requireNonNullElse(before.sparedSince(), now);
+        var outage = Duration.ofNanos(now - since);
+        boolean isSpared = isLast
+                && outage.compareTo(LONGEST_OUTAGE) < 0
+                && attempt.permit().suspectsOutage(gap);
+        remember(key, new Failed(now, isSpared ? since : null));
+        return isSpared
+                ? Duration.ofMillis(
+                        Math.clamp(outage.toMillis() / 4, SHORTEST_DELAY.toMillis(), LONGEST_DELAY.toMillis()))
+                : null;
+    }
+
+    private synchronized @Nullable Failed lastOf(String key) {
+        return lastFailures.get(key);
+    }
+
+    private synchronized void remember(String key, Failed failure) {
+        lastFailures.put(key, failure);
         if (lastFailures.size() > CAPACITY) lastFailures.pollFirstEntry();
-        return before;
     }
 }
