@@ -47,6 +47,7 @@ import dev.tidings.spring.internal.properties.TidingsProperties;
 import dev.tidings.spring.internal.queues.PostgresBrokerConfiguration;
 import dev.tidings.spring.internal.rabbitmq.RabbitBrokerConfiguration;
 import dev.tidings.spring.internal.store.StoreConfiguration;
+import dev.tidings.spring.internal.transaction.CacheUpdates;
 import dev.tidings.spring.internal.transaction.DatabaseSelection;
 import dev.tidings.spring.internal.transaction.HoldInTransactions;
 import dev.tidings.spring.internal.transaction.SpringTransactionsConfiguration;
@@ -61,17 +62,21 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.AbstractLazyCreationTargetSource;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -205,6 +210,13 @@ public final class TidingsAutoConfiguration {
     @Bean
     static HoldInTransactions tidingsHoldInTransactions() {
         return new HoldInTransactions();
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    @ConditionalOnBean(CacheInterceptor.class)
+    static CacheUpdates tidingsCacheUpdates() {
+        return new CacheUpdates();
     }
 
     @Bean

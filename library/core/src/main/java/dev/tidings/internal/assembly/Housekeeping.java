@@ -35,6 +35,7 @@ import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
 import dev.tidings.internal.transaction.Messaging;
 import dev.tidings.internal.trouble.Lookout;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.internal.trouble.TroubleNotes;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -205,6 +206,8 @@ final class Housekeeping {
                 all.addAll(changes.troublesOfPublisher());
             if (declaredTypes != null) all.addAll(declaredTypes.contradictions());
             all.addAll(parts.format().formatTroubles());
+            for (var queue : parts.watch().committingEarly())
+                all.add(TroubleKind.RISKY_SETUP.at(queue, 1, HandlerWatch.EARLY_COMMIT));
             return all;
         };
         var work = new Lookout.Work(

@@ -86,12 +86,13 @@ final class ConsumerFactory {
         // pipeline
         var handlers = Handlers.of(handled, subscription.handlings(), parts.answers(), parts.format())
                 .and(subscription.handlers().byPattern(), parts.format());
-        var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter);
+        var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter, once != null || subscription.isOfSaga());
         var counts = parts.counts().of(queue);
         var report = new AttemptReport(queue, parts.listeners(), counts, environment);
         var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);
         var joint = subscription.jointHandler();
-        var ticks = new TickTurns(broadcast == null ? parts.recurrences() : null, parts.unitOfWork(), environment);
+        var ticks = new TickTurns(
+                broadcast == null ? parts.recurrences() : null, once != null, parts.unitOfWork(), environment);
         var runner = new HandlerRunner(queue, batching, ticks, joint);
         var batches = (once == null && joint == null) || subscription.batch() == 1
                 ? null

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +27,13 @@ public final class HandlerWatch {
 
     private static final Duration EVERY = Duration.ofSeconds(10);
 
+    /** Describes the handlers of a queue that commit by themselves. */
+    public static final String EARLY_COMMIT = "A handler commits its connection itself. If it then fails or its process"
+            + " ends, that part takes effect again. Remove the commit. If a repetition does no harm, make the"
+            + " subscription atLeastOnce.";
+
     private final Environment environment;
+    private final Set<String> committingEarly = ConcurrentHashMap.newKeySet();
     private final Set<Watched> running = ConcurrentHashMap.newKeySet();
     private final BackgroundTask task;
 
@@ -64,6 +71,15 @@ public final class HandlerWatch {
         long now = environment.nanoTime();
         for (var each : running) if (each.isStuck(now)) counts.merge(each.queue, 1, Integer::sum);
         return counts;
+    }
+
+    public void committedEarly(String queue) {
+        if (committingEarly.add(queue)) log.warn("early commit, queue={}: {}", queue, EARLY_COMMIT);
+    }
+
+    /** Returns the queues whose handlers have committed by themselves. */
+    public Set<String> committingEarly() {
+        return new TreeSet<>(committingEarly);
     }
 
     /** Returns whether a handler that is not stuck has a connection of the database. */

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Recurring;
 import dev.tidings.StoreException;
-import dev.tidings.Transaction;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
@@ -15,12 +14,12 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>The lease is a {@link Position} under a source of its own. Its {@code last} is the end of the lease. Its {@code next}
  * is a random time in the far future, which tells the holder, and is never overdue.
  */
-final class TickLease implements TickTurns.Turn {
+final class TickLease {
 
     private static final Logger log = LoggerFactory.getLogger(Recurring.class);
 
@@ -45,9 +44,6 @@ final class TickLease implements TickTurns.Turn {
 
     private static final Instant FAR_FUTURE = Instant.parse("9000-01-01T00:00:00Z");
 
-    /** The SQL state of a serialization failure. Handlers repeat it without using an attempt. */
-    private static final String CONFLICT = "40001";
-
     private final URI source;
     private final String name;
     private final Recurrences positions;
@@ -55,9 +51,9 @@ final class TickLease implements TickTurns.Turn {
     private final Environment environment;
     private final Instant holder;
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final ReentrantLock lock = new ReentrantLock();
-    private @Nullable Position held; // guarded by lock, like the next field
-    private long renewedAt;
+    private final ReentrantLock lock = new ReentrantLock(); // its holder never waits for the pool
+    private @Nullable Position held; // guarded by lock
+    private volatile long renewedAt;
 
     TickLease(String queue, String name, Recurrences positions, UnitOfWork unitOfWork, Environment environment) {
         this.source = URI.create("urn:tidings:turn:" + URLEncoder.encode(queue, UTF_8));
@@ -68,12 +64,11 @@ final class TickLease implements TickTurns.Turn {
         this.holder = FAR_FUTURE.plusSeconds(environment.random().nextLong(1L << 34));
     }
 
-    /** Returns null if another tick has the lease. */
-    @Nullable
-    TickLease take() throws Exception {
-        if (!extend(true)) return null;
+    /** Returns false if another tick has the lease. */
+    boolean take() throws Exception {
+        if (!extend(true)) return false;
         Thread.ofVirtual().name("tidings-tick-lease").start(this::renewUntilEnd);
-        return this;
+        return true;
     }
 
     private void renewUntilEnd() {
@@ -88,16 +83,19 @@ final class TickLease implements TickTurns.Turn {
 
     /** Reads the row first, because an earlier write may have lost only its answer. */
     private boolean extend(boolean mayTakeOver) throws Exception {
-        lock.lock();
         try {
-            if (ended.getCount() == 0) return false;
             long began = environment.nanoTime();
             var reading = positions.read(source, name);
             var found = reading.position();
             boolean isOwn = found != null && found.next().equals(holder);
             if (!isOwn && !(mayTakeOver && isFree(found, reading.now()))) return false;
             var wanted = new Position(reading.now().plus(LASTS).truncatedTo(ChronoUnit.SECONDS), holder);
-            if (!replace(found, wanted)) return false;
+            boolean isExtended = unitOfWork.call(null, tx -> {
+                var connection = tx.connection();
+                lock.lock();
+                return ended.getCount() > 0 && positions.replace(connection, source, name, found, wanted);
+            });
+            if (!isExtended) return false;
             held = wanted;
             renewedAt = began;
             return true;
@@ -105,7 +103,7 @@ final class TickLease implements TickTurns.Turn {
             if (mayTakeOver && DatabaseOutage.isConflict(e)) return false;
             throw DatabaseOutage.unavailableOr(e, () -> new StoreException("cannot take the turn of a tick", e));
         } finally {
-            lock.unlock();
+            while (lock.isHeldByCurrentThread()) lock.unlock();
         }
     }
 
@@ -114,42 +112,46 @@ final class TickLease implements TickTurns.Turn {
         return lease == null || !lease.last().isAfter(now) || lease.last().isAfter(now.plus(LASTS.multipliedBy(2)));
     }
 
-    private boolean replace(@Nullable Position from, Position to) throws Exception {
-        return unitOfWork.call(null, tx -> positions.replace(tx.connection(), source, name, from, to));
-    }
-
     /**
-     * Locks the row until the commit. Above READ COMMITTED, a renewal would make that fail, so the time must do. The
-     * transaction then began within the turn, and sees the work of all earlier ticks.
+     * Locks the row until the commit, and renews no more. A recent renewal must do above READ COMMITTED, where it would
+     * make the lock fail. The transaction then began within the turn, and sees the work of all earlier ticks.
+     *
+     * @param mayWrite false if the transaction should not need rights on the tables of Tidings
      */
-    @Override
-    public void requireHeld(Transaction tx) throws SQLException {
-        var connection = tx.connection(); // may wait for the pool, and so comes before the lock
-        boolean seesRenewals = connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED;
+    void requireHeld(Supplier<Connection> transaction, boolean mayWrite) throws SQLException {
+        boolean trustsTime =
+                !mayWrite || transaction.get().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
+        if (trustsTime && environment.nanoTime() - renewedAt < TRUSTED_FOR.toNanos()) return;
+        var connection = transaction.get();
         lock.lock();
         try {
-            if (seesRenewals
-                    ? positions.replace(connection, source, name, held, requireNonNull(held))
-                    : environment.nanoTime() - renewedAt < TRUSTED_FOR.toNanos()) return;
+            ended.countDown();
+            if (positions.replace(connection, source, name, held, requireNonNull(held))) return;
+        } catch (SQLException e) {
+            if (!DatabaseOutage.isConflict(e)) throw e;
         } finally {
             lock.unlock();
         }
-        throw new StoreException(
-                "the turn of the tick has run out, so another tick may have begun",
-                new SQLTransactionRollbackException("roll back, and repeat the transaction", CONFLICT));
+        throw new IllegalStateException("The turn of the tick has run out, so another tick may have begun. Nothing was"
+                + " committed. If this happens again, give the pool a spare connection for the renewals of the turn.");
     }
 
-    @Override
-    public void close() {
+    void release() {
         ended.countDown();
         boolean wasInterrupted = Thread.interrupted(); // an interrupted virtual thread cannot use a socket
-        lock.lock();
         try {
-            replace(held, new Position(Instant.EPOCH, holder));
+            unitOfWork.call(null, tx -> {
+                var connection = tx.connection();
+                lock.lock();
+                try {
+                    return positions.replace(connection, source, name, held, new Position(Instant.EPOCH, holder));
+                } finally {
+                    lock.unlock();
+                }
+            });
         } catch (Exception e) {
             log.debug("the turn of a tick is left to run out, name={}: {}", name, e.toString());
         } finally {
-            lock.unlock();
             if (wasInterrupted) Thread.currentThread().interrupt();
         }
     }

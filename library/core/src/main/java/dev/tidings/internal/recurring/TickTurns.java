@@ -2,12 +2,14 @@ package dev.tidings.internal.recurring;
 
 import dev.tidings.Message;
 import dev.tidings.Recurring;
-import dev.tidings.Transaction;
+import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
+import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Recurrences;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +31,18 @@ public final class TickTurns {
     private static final Duration LONGEST_DELAY = Duration.ofMinutes(1);
 
     private final @Nullable Recurrences leases;
+    private final boolean isOnce;
     private final UnitOfWork unitOfWork;
     private final Environment environment;
     private final Map<String, CountDownLatch> running = new ConcurrentHashMap<>();
     private volatile @Nullable Long warnedAt;
 
-    /** @param leases null if ticks take turns only within this instance */
-    public TickTurns(@Nullable Recurrences leases, UnitOfWork unitOfWork, Environment environment) {
+    /**
+     * @param leases null if ticks take turns only within this instance
+     * @param isOnce whether the queue has the inbox
+     */
+    public TickTurns(@Nullable Recurrences leases, boolean isOnce, UnitOfWork unitOfWork, Environment environment) {
+        this.isOnce = isOnce;
         this.leases = leases;
         this.unitOfWork = unitOfWork;
         this.environment = environment;
@@ -47,8 +54,13 @@ public final class TickTurns {
         /** The turn of a message that waits for no other. */
         Turn FREE = new Turn() {};
 
-        /** Throws if another tick may have begun meanwhile. Call it after the handler, in its transaction. */
-        default void requireHeld(Transaction tx) throws Exception {}
+        /** Runs the handler, on its thread. */
+        default <R> R during(Callable<R> handler) throws Exception {
+            return handler.call();
+        }
+
+        /** Refuses the commit if another tick may have begun meanwhile. Call it after the handler. */
+        default void guard(OwnedTransaction transaction) {}
 
         @Override
         default void close() {}
@@ -75,26 +87,69 @@ public final class TickTurns {
             running.remove(name);
             ended.countDown();
         };
-        Turn everywhere = null;
+        boolean isTaken = false;
         try {
-            everywhere =
-                    leases == null ? Turn.FREE : new TickLease(queue, name, leases, unitOfWork, environment).take();
-            return everywhere == null ? null : new Taken(everywhere, leave);
+            var lease = leases == null ? null : new TickLease(queue, name, leases, unitOfWork, environment);
+            isTaken = lease == null || lease.take();
+            return isTaken ? new Taken(lease, leave) : null;
         } finally {
-            if (everywhere == null) leave.run();
+            if (!isTaken) leave.run();
         }
     }
 
-    private record Taken(Turn everywhere, Runnable leave) implements Turn {
-        @Override
-        public void requireHeld(Transaction tx) throws Exception {
-            everywhere.requireHeld(tx);
+    private final class Taken implements Turn {
+        private final @Nullable TickLease lease;
+        private final Runnable leave;
+        private volatile CountDownLatch handler = new CountDownLatch(0);
+
+        Taken(@Nullable TickLease lease, Runnable leave) {
+            this.lease = lease;
+            this.leave = leave;
         }
 
         @Override
-        public void close() {
+        public <R> R during(Callable<R> work) throws Exception {
+            handler = new CountDownLatch(1);
             try {
-                everywhere.close();
+                return work.call();
+            } finally {
+                handler.countDown();
+            }
+        }
+
+        /** The check locks a row, so it comes after the callbacks of the application. */
+        @Override
+        public void guard(OwnedTransaction transaction) {
+            var held = lease;
+            if (held != null)
+                transaction
+                        .framework()
+                        .afterCallbacks(() -> DatabaseOutage.ask(() -> {
+                            held.requireHeld(transaction, isOnce);
+                            return held;
+                        }));
+        }
+
+        /** A handler that ignores its timeout may still commit other transactions. It must not stop the job for ever. */
+        @Override
+        public void close() {
+            if (handler.getCount() == 0) end();
+            else Thread.ofVirtual().name("tidings-tick-lease").start(this::endAfterHandler);
+        }
+
+        private void endAfterHandler() {
+            try {
+                environment.await(handler, Ticks.GRACE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                end();
+            }
+        }
+
+        private void end() {
+            try {
+                if (lease != null) lease.release();
             } finally {
                 leave.run();
             }

@@ -32,11 +32,13 @@ public final class ConnectionLease implements AutoCloseable {
     private volatile @Nullable Connection ofTransaction;
     private boolean isOfFramework;
     private boolean isCutOff = true;
+    private boolean hasCommitted;
+    private boolean hasCommittedEarly;
 
     /**
      * Binds the lease to the calling thread, until the close.
      *
-     * @param isCancelled true from just before a shutdown interrupts the handler
+     * @param isCancelled true from just before Tidings interrupts the handler
      */
     public ConnectionLease(
             ConnectionLimiter limiter,
@@ -70,7 +72,32 @@ public final class ConnectionLease implements AutoCloseable {
     /** The handler may have caught its interrupt and returned, with only a part of its work done. */
     public void requireNotCancelled() {
         if (isCancelled.getAsBoolean())
-            throw new IllegalStateException("The shutdown has interrupted the handler. Nothing was committed.");
+            throw new IllegalStateException(
+                    "A shutdown or a timeout has interrupted the handler. Nothing was committed.");
+    }
+
+    /**
+     * Returns the check for the commit of a further transaction that begins now, on this thread. One that begins after
+     * the interrupt may note the failure, and one after the handler's commit would not be repeated. So both may commit.
+     */
+    public static Runnable guardOfNewTransaction() {
+        var lease = ofThread();
+        return lease == null || lease.hasCommitted || lease.isCancelled.getAsBoolean()
+                ? () -> {}
+                : lease::requireNotCancelled;
+    }
+
+    void committed() {
+        hasCommitted = true;
+    }
+
+    void commitsEarly() {
+        hasCommittedEarly = true;
+    }
+
+    /** Returns whether the handler has committed its transaction itself, without the note that its work is done. */
+    public boolean hasCommittedEarly() {
+        return hasCommittedEarly;
     }
 
     /** Notes that code of the application runs before a transaction. */
@@ -81,6 +108,7 @@ public final class ConnectionLease implements AutoCloseable {
     public <R extends @Nullable Object> R transact(Transactions transactions, Transactions.Work<R> work)
             throws Exception {
         isCutOff = true;
+        hasCommitted = false;
         try {
             return transactions.call(work);
         } finally {

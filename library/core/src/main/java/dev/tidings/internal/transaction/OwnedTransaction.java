@@ -77,6 +77,16 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
             return false;
         }
 
+        /** Runs a check of the commit once no more code of the application precedes it. */
+        default void afterCallbacks(Runnable check) {
+            check.run();
+        }
+
+        /** Returns a step that gives the thread its present state back, as far as the framework knows it. */
+        default Runnable keepThreadState() {
+            return () -> {};
+        }
+
         /** Returns whether code of the application may run between the commit and {@link #committed}. */
         default boolean hasCallbacks() {
             return false;
@@ -318,6 +328,11 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         ids.committed();
     }
 
+    /** Reports that the application is about to commit by itself. */
+    public void commitsEarly() {
+        if (lease != null) lease.commitsEarly();
+    }
+
     public void refuseCommit(String why) {
         refusal = why;
     }
@@ -393,8 +408,13 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         ended();
     }
 
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
     /** Reports the commit. The messages still wait for {@link #committed}. */
     public void takeNoMore() {
+        if (lease != null) lease.committed();
         hasEnded = true;
     }
 

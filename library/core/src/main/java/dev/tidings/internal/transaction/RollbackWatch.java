@@ -141,6 +141,7 @@ final class RollbackWatch {
     <R extends @Nullable Object> R execute(Connection connection, TransactionCommands commands, Query<R> execution)
             throws SQLException {
         if (commands.beginWith("savepoint")) owner.beforeSavepoint();
+        if (commands.keywords().contains("commit")) owner.commitsEarly();
         if (commands.beginWith("commit")) owner.store(owner.framework()::writeChanges);
         if (!PostgresDriver.isPostgres(connection)) {
             R result = unwatched(execution);

@@ -171,16 +171,18 @@ public final class UnitOfWork implements UsedKeys.Holder {
 
         /**
          * Runs one part. If it throws, its messages are dropped, and the caller must undo its changes in the database.
-         * The parts share a thread, so the log context and an interrupt that this one leaves are removed.
+         * The parts share a thread, so the known contexts and an interrupt that this one leaves are removed.
          */
         public <R extends @Nullable Object> R part(@Nullable Correlation correlation, Work<R> work) throws Exception {
             owner.order().restart();
             owner.ids().begin(null);
             var logContext = MDC.getCopyOfContextMap();
+            var restore = owner.framework().keepThreadState();
             return run(correlation, tx -> {
                 R result = work.run(tx);
                 Thread.interrupted(); // the lease still knows of a shutdown or a timeout
                 owner.framework().writeChanges();
+                restore.run();
                 if (logContext == null) MDC.clear();
                 else MDC.setContextMap(logContext);
                 return result;

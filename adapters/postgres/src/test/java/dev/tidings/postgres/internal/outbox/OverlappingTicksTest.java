@@ -16,6 +16,7 @@ import dev.tidings.postgres.fixtures.World;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -127,6 +128,38 @@ class OverlappingTicksTest {
 
         awaitRest();
         assertThat(world.effects("invoice")).isOne();
+    }
+
+    @Test
+    void the_next_tick_waits_for_a_handler_that_ignores_its_timeout() {
+        var mayEnd = new Semaphore(0);
+        MessageHandler<BillingDue> handler = (message, tx) -> {
+            if (runs.incrementAndGet() == 1) mayEnd.acquireUninterruptibly();
+        };
+        subscribe(handler, plain -> plain.timeout(Duration.ofMillis(500)).retry(Backoff.none()));
+        world.start(builder -> builder.recurring(BILLING));
+
+        await().until(() -> runs.get() > 1 || (world.deadLetters() == 1 && waitingTicks() > 4));
+        assertThat(runs).hasValue(1);
+        mayEnd.release();
+
+        await().until(() -> runs.get() > 1);
+    }
+
+    @Test
+    void a_tick_without_the_inbox_needs_no_rights_on_the_tables_of_tidings() {
+        MessageHandler<BillingDue> handler = (message, tx) -> {
+            try (var statement = tx.connection().createStatement()) {
+                statement.execute("set local role pg_monitor");
+            }
+            runs.incrementAndGet();
+        };
+        subscribe(handler, plain -> plain.atLeastOnce().retry(Backoff.none()));
+        world.start(builder -> builder.recurring(BILLING));
+
+        await().until(() -> runs.get() > 1);
+
+        assertThat(world.deadLetters()).isZero();
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class HandlerCalls {
     private final @Nullable Duration stuckAfter;
     private final Environment environment;
     private final ConnectionLimiter limiter;
+    private final boolean isOnce;
     private final AtomicInteger overdue = new AtomicInteger();
 
     /** @param timeout null for none */
@@ -51,11 +52,13 @@ public final class HandlerCalls {
         this.watch = watch;
         this.timeout = timeout;
         this.stuckAfter = timeout;
+        this.isOnce = true;
         this.limiter = new ConnectionLimiter(0, 0, environment);
         this.environment = environment;
     }
 
-    private HandlerCalls(HandlerCalls calls, @Nullable Duration stuckAfter, ConnectionLimiter limiter) {
+    private HandlerCalls(HandlerCalls calls, @Nullable Duration stuckAfter, ConnectionLimiter limiter, boolean isOnce) {
+        this.isOnce = isOnce;
         this.queue = calls.queue;
         this.unitOfWork = calls.unitOfWork;
         this.watch = calls.watch;
@@ -67,12 +70,16 @@ public final class HandlerCalls {
 
     /** Returns calls whose handlers count as stuck after the usual time. For a timeout that nobody has chosen. */
     public HandlerCalls reportingBeforeTimeout() {
-        return new HandlerCalls(this, null, limiter);
+        return new HandlerCalls(this, null, limiter, isOnce);
     }
 
-    /** Returns calls that share a pool with others. */
-    public HandlerCalls limitedBy(ConnectionLimiter shared) {
-        return new HandlerCalls(this, stuckAfter, shared);
+    /**
+     * Returns calls that share a pool with others.
+     *
+     * @param isOnce false if the application accepts that a message takes effect twice
+     */
+    public HandlerCalls limitedBy(ConnectionLimiter shared, boolean isOnce) {
+        return new HandlerCalls(this, stuckAfter, shared, isOnce);
     }
 
     public Interception interception() {
@@ -151,6 +158,8 @@ public final class HandlerCalls {
                     return work.run(begun);
                 } catch (Exception e) {
                     throw lease.isCutOff() ? NotBegunException.of(e) : e;
+                } finally {
+                    if (isOnce && lease.hasCommittedEarly()) watch.committedEarly(queue);
                 }
             } finally {
                 leave();
@@ -158,6 +167,7 @@ public final class HandlerCalls {
         }
 
         private void abort(Thread thread, HandlerTimeoutException expiry) {
+            isCancelled = true;
             HandlerWatch.atPlaceOf(thread, expiry);
             requireNonNull(call).lease().abort();
             thread.interrupt();

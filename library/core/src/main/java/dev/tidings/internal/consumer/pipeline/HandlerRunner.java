@@ -73,7 +73,8 @@ public final class HandlerRunner {
                     yield calls.run(
                             message,
                             bound.settings(),
-                            call -> trace(attempt, message, () -> handle(attempt, content, bound, call, turn)));
+                            call -> turn.during(
+                                    () -> trace(attempt, message, () -> handle(attempt, content, bound, call, turn))));
                 }
             }
             case Admission.Duplicate() -> answerAgain(attempt, message, content);
@@ -159,9 +160,9 @@ public final class HandlerRunner {
             MessageHandler<T> once = (current, tx) -> {
                 OwnedTransaction.deriveIds(tx, receiver.originOf(message));
                 handler.on(current, tx);
-                swallowed.set(
-                        requireNonNull(OwnedTransaction.behind(tx)).failures().takeOfHandler());
-                turn.requireHeld(tx);
+                var owner = requireNonNull(OwnedTransaction.behind(tx));
+                swallowed.set(owner.failures().takeOfHandler());
+                turn.guard(owner);
                 isSettled.set(receiver.remember(tx, attempt.message(), message));
             };
             call(once, bound, attempt, content, call);

@@ -31,6 +31,7 @@ public final class AspectWatch {
 
     /** Their advice calls a method once, and passes its exception on. It is spared the savepoint. */
     private static final List<String> HARMLESS = List.of(
+            CacheUpdates.class.getName(),
             "org.springframework.aop.interceptor.",
             "org.springframework.dao.",
             "org.springframework.transaction.",

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.PostgresDriver;
 import dev.tidings.internal.transaction.RestorePoint;
@@ -36,6 +37,10 @@ public final class SpringTransaction
     static final boolean HAS_JPA = ClassPath.has("org.springframework.orm.jpa.EntityManagerHolder")
             && ClassPath.has("jakarta.persistence.EntityManager");
 
+    private static final boolean HAS_SECURITY =
+            ClassPath.has("org.springframework.security.core.context.SecurityContextHolder");
+
+    private final List<Runnable> checks = new ArrayList<>();
     private final TransactionManager manager;
     private final TransactionStatus status;
     private final boolean needsFlush;
@@ -54,6 +59,8 @@ public final class SpringTransaction
         this.needsFlush = needsFlush(manager);
         this.connection = HAS_JDBC && !status.isReadOnly() ? TransactionConnection.track(manager, status, owner) : null;
         this.entities = HAS_JPA ? PersistenceContext.of(manager) : null;
+        if (!status.isReadOnly()) checks.add(ConnectionLease.guardOfNewTransaction());
+        if (connection != null) CacheUpdates.began(owner);
     }
 
     /** False for plain JDBC, whose flush would reach the persistence contexts of other managers. */
@@ -197,6 +204,7 @@ public final class SpringTransaction
         // Spring commits the connection even if a callback has swallowed a failure.
         if (checked != null && status.isRollbackOnly())
             owner.refuseCommit("A callback has marked the transaction rollback-only.");
+        checks.forEach(Runnable::run);
         owner.expectEnd();
         if (connection != null) connection.pastCallbacks();
         owner.store(this::writeChanges);
@@ -225,8 +233,21 @@ public final class SpringTransaction
 
     @Override
     public boolean hasCallbacks() {
-        return TransactionSynchronizationManager.isSynchronizationActive()
-                && TransactionSynchronizationManager.getSynchronizations().size() > 1;
+        return CacheUpdates.follow(owner)
+                || (TransactionSynchronizationManager.isSynchronizationActive()
+                        && TransactionSynchronizationManager.getSynchronizations()
+                                        .size()
+                                > 1);
+    }
+
+    @Override
+    public void afterCallbacks(Runnable check) {
+        checks.add(check);
+    }
+
+    @Override
+    public Runnable keepThreadState() {
+        return HAS_SECURITY ? Logins.keep() : () -> {};
     }
 
     boolean holdsEntities() {

@@ -163,12 +163,12 @@ public final class TransactionConnection extends TrackedConnection implements Co
         return tracked == null ? null : tracked.owner;
     }
 
-    /** Runs after the last callback of a transaction. Only now do its messages leave. */
+    /** Runs after the last callback of a transaction. Only now may its messages leave. */
     static void afterCallbacks(TransactionStatus transaction, boolean hasCommitted, boolean untracks) {
         var tracked = in(holderOf(transaction));
         if (tracked == null) return;
         if (tracked.late != null) tracked.late.end();
-        if (hasCommitted) tracked.owner.committed();
+        if (hasCommitted) CacheUpdates.after(tracked.owner);
         else tracked.owner.ended();
         if (untracks) tracked.untrack();
     }
@@ -241,6 +241,7 @@ public final class TransactionConnection extends TrackedConnection implements Co
     @Override
     public void commit() throws SQLException {
         seesCommit = false;
+        if (!isPastCallbacks) owner.commitsEarly();
         owner.store(owner.framework()::writeChanges);
         try {
             super.commit();

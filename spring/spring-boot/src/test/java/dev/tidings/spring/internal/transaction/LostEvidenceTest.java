@@ -9,6 +9,7 @@ import dev.tidings.Publisher;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
+import dev.tidings.Trouble;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Fleet.LogWritten;
 import dev.tidings.spring.Fleet.ShipArrived;
@@ -17,19 +18,23 @@ import dev.tidings.spring.ProgramRunner;
 import dev.tidings.spring.SqlForm;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.jdbc.PgConnection;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -183,6 +188,58 @@ class LostEvidenceTest {
                     assertThat(database.berths()).isEmpty();
                 });
         await().until(() -> harbour.broker().waiting("arrivals.queue") == 1);
+    }
+
+    @Test
+    void an_inner_transaction_does_not_commit_after_the_interrupt() {
+        var running = new CompletableFuture<ApplicationContext>();
+        var waiting = new CompletableFuture<Thread>();
+        var subscription = Subscription.of("arrivals.queue").on(ShipArrived.class, (message, tx) -> {
+            var inner = template(running.join());
+            inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+            inner.executeWithoutResult(status -> {
+                jdbc(running.join()).update("insert into berth values ('half')");
+                waiting.complete(Thread.currentThread());
+                while (!Thread.interrupted()) LockSupport.park();
+            });
+        });
+        application(false)
+                .withPropertyValues("tidings.drain-timeout=1ms")
+                .withBean(Subscription.class, () -> subscription)
+                .run(context -> {
+                    running.complete(context);
+                    harbour.publish(new ShipArrived("Argo"));
+                    var thread = waiting.get();
+
+                    context.getBean(Tidings.class).stopConsuming();
+                    thread.join();
+
+                    assertThat(database.berths()).isEmpty();
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"call, true", "sql, true", "call, false"})
+    void a_handler_that_commits_early_is_reported_unless_it_has_given_up_the_inbox(String way, boolean isOnce) {
+        var running = new CompletableFuture<ApplicationContext>();
+        var subscription = Subscription.of("arrivals.queue").concurrency(1).on(ShipArrived.class, (message, tx) -> {
+            berth(running.join(), message.data().name());
+            var connection = DataSourceUtils.getConnection(running.join().getBean(DataSource.class));
+            if (way.equals("call")) connection.commit();
+            else SqlForm.ALONE.run(connection, "commit");
+        });
+        application(false)
+                .withBean(Subscription.class, () -> isOnce ? subscription : subscription.atLeastOnce())
+                .run(context -> {
+                    running.complete(context);
+                    harbour.publish(new ShipArrived("Argo"));
+                    harbour.awaitEmpty("arrivals.queue");
+
+                    assertThat(context.getBean(Tidings.class).troubles())
+                            .filteredOn(trouble -> trouble.code().equals("risky-setup"))
+                            .map(Trouble::name)
+                            .isEqualTo(isOnce ? List.of("arrivals.queue") : List.of());
+                });
     }
 
     private static void berth(Transaction tx, String ship) throws SQLException {
