@@ -9,6 +9,7 @@ import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.BatchRunner;
+import dev.tidings.internal.consumer.pipeline.DeliveryOrder;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.monitoring.LastEmpty;
@@ -69,7 +70,8 @@ final class QueueConsumer {
                 message -> message.claim() != null,
                 batches == null || !batches.canShare() ? this::handleInTurn : first -> handleWithOthers(first, batches),
                 environment);
-        this.order = DeliveryOrder.of(subscription, workers::submit, environment);
+        this.order =
+                DeliveryOrder.of(subscription.jointHandler(), subscription.isOrdered(), workers::submit, environment);
         this.fetching = new Fetching(subscription, broker, parts, this::receive, environment);
     }
 

@@ -1,4 +1,4 @@
-package dev.tidings.internal.consumer;
+package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.internal.consumer.concurrency.SubjectOrder;
 import dev.tidings.internal.consumer.intake.InboundMessage;
@@ -8,12 +8,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when the deliveries of a consumer reach its handlers. Each kind of order has one. Thread-safe. */
-sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubject, EarlierFirst {
+public sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubject, EarlierFirst {
 
-    static DeliveryOrder of(QueueSubscription subscription, Consumer<InboundMessage> workers, Environment environment) {
-        var joint = subscription.jointHandler();
-        if (joint != null) return new EarlierFirst(joint, subscription.isOrdered(), workers, environment);
-        return subscription.isOrdered() ? new BySubject(workers) : new Any(workers);
+    static DeliveryOrder of(
+            @Nullable JointHandler joint,
+            boolean isOrdered,
+            Consumer<InboundMessage> workers,
+            Environment environment) {
+        if (joint != null) return new EarlierFirst(joint, isOrdered, workers, environment);
+        return isOrdered ? new BySubject(workers) : new Any(workers);
     }
 
     /** Passes a delivery to the workers, at once or later. */

@@ -1,8 +1,7 @@
-package dev.tidings.internal.consumer;
+package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.Message;
 import dev.tidings.internal.consumer.intake.InboundMessage;
-import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.LinkedHashSet;
