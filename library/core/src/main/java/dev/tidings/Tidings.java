@@ -55,8 +55,8 @@ public final class Tidings implements AutoCloseable {
     private final Lifecycle lifecycle;
 
     private Tidings(Blueprint blueprint) {
-        this.parts = new Assembly(blueprint);
-        this.lifecycle = parts.lifecycle();
+        this.parts = Assembly.of(blueprint);
+        this.lifecycle = parts.engines().lifecycle();
     }
 
     /** Returns a builder. It needs at least a source, a broker and a format. */
@@ -89,7 +89,7 @@ public final class Tidings implements AutoCloseable {
 
     /** Returns a requester, which sends a command and waits for its reply. It works from the start to the close. */
     public Requester requester() {
-        return parts.requests();
+        return parts.engines().requests();
     }
 
     /**
@@ -138,7 +138,7 @@ public final class Tidings implements AutoCloseable {
     /** Runs work as {@link #inTransaction} does, and returns its result. */
     public <R extends @Nullable Object> R callInTransaction(Computation<R> work) {
         try {
-            return parts.unitOfWork().call(null, work::run);
+            return parts.engines().unitOfWork().call(null, work::run);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
@@ -193,7 +193,7 @@ public final class Tidings implements AutoCloseable {
 
     /** Returns the state of each subscription's circuit breaker, by queue. */
     public Map<String, CircuitBreaker.State> circuitBreakers() {
-        return parts.consumers().circuitBreakers();
+        return parts.engines().consumers().circuitBreakers();
     }
 
     /**
@@ -215,7 +215,7 @@ public final class Tidings implements AutoCloseable {
 
     /** Returns the reason for each {@link Recurring} message whose tick fails on this instance, by name. */
     public Map<String, String> failingTicks() {
-        return parts.recurring().failures();
+        return parts.engines().recurring().failures();
     }
 
     /**
@@ -225,7 +225,7 @@ public final class Tidings implements AutoCloseable {
      * database that does not answer is a trouble itself.
      */
     public List<Trouble> troubles() {
-        return parts.lookout().all(Duration.ofSeconds(2));
+        return parts.engines().lookout().all(Duration.ofSeconds(2));
     }
 
     /** Returns the state of the connection to the broker. */

@@ -64,15 +64,6 @@ public final class ArchiveKeeper implements Chore {
                             + ". Without stable ids, the next services would get their follow-up messages twice. Set tidings.store.archive, or call archive(…) on the builder.");
     }
 
-    /** Returns whether a queue may still have repaired messages to handle. */
-    public boolean isInRepair(String queue) {
-        try {
-            return records.queuesInRepair().contains(queue);
-        } catch (UnavailableException e) {
-            return true;
-        }
-    }
-
     private void report() {
         if (settings == null) return;
         boolean isStable = records.report(instance, source, settings, queues.now());

@@ -51,7 +51,7 @@ public record QueueProgress(
     private static Evidence evidenceOf(QueueSubscription subscription) {
         if (subscription.identity().isShared() || subscription.bareRules().isAlways()) return Evidence.NONE;
         if (subscription.isOnce()) return Evidence.INBOX;
-        return subscription.isOfSaga() ? Evidence.RECEIPTS : Evidence.NONE;
+        return subscription.isOwn() ? Evidence.RECEIPTS : Evidence.NONE;
     }
 
     /** Asks the broker before the consumers, because messages move in that direction. */

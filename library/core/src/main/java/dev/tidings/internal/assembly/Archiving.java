@@ -1,5 +1,6 @@
 package dev.tidings.internal.assembly;
 
+import dev.tidings.UnavailableException;
 import dev.tidings.internal.archive.ArchiveKeeper;
 import dev.tidings.internal.archive.ArchiveRecords;
 import dev.tidings.internal.archive.DirectArchive;
@@ -7,6 +8,7 @@ import dev.tidings.internal.archive.QueueProgress;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.transaction.Messaging;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.store.Store;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,17 +23,25 @@ final class Archiving {
     private final @Nullable DirectArchive direct;
 
     /** Turns stable ids on if they are wanted, so it must come before the parts that use the messaging. */
-    Archiving(Blueprint blueprint, MessageTypes types, Messaging messaging) {
+    Archiving(Blueprint blueprint, Store store, MessageTypes types, Messaging messaging) {
         var settings = blueprint.settings().archive();
         var ports = blueprint.ports();
         this.blueprint = blueprint;
-        this.records = ArchiveRecords.of(ports.store());
+        this.records = ArchiveRecords.of(store);
         this.direct = settings == null || records == null ? null : new DirectArchive(records, ports.environment());
         if (settings == null) return;
-        if (ports.store() == null) throw Blueprint.needsStore("The archive");
         settings.requireKnown(types);
         if (direct == null) log.warn("this store has no archive; only stable ids are on");
         messaging.archiveTo(direct != null ? direct : (message, isPromised) -> {});
+    }
+
+    /** Returns whether a queue may still have repaired messages to handle. */
+    boolean isInRepair(String queue) {
+        try {
+            return records != null && records.queuesInRepair().contains(queue);
+        } catch (UnavailableException e) {
+            return true;
+        }
     }
 
     @Nullable

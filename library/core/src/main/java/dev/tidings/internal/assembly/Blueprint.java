@@ -1,6 +1,5 @@
 package dev.tidings.internal.assembly;
 
-import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Recurring;
 import dev.tidings.RelaySettings;
@@ -11,7 +10,6 @@ import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.saga.SagaEngine;
-import dev.tidings.internal.text.Advice;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -40,13 +38,7 @@ public record Blueprint(Ports ports, Application application, Observers observer
             MessageFormat format,
             @Nullable Store store,
             @Nullable Transactions transactions,
-            Environment environment) {
-
-        Transactions chosenTransactions() {
-            if (transactions != null) return transactions;
-            return store == null ? Transactions.none() : store.transactions();
-        }
-    }
+            Environment environment) {}
 
     /** The application's own messages and code. */
     public record Application(
@@ -136,8 +128,4 @@ public record Blueprint(Ports ports, Application application, Observers observer
             Duration startTimeout,
             Duration drainTimeout,
             boolean failFast) {}
-
-    static ConfigurationException needsStore(String what) {
-        return new ConfigurationException(what + " needs a store. " + Advice.addStore());
-    }
 }

@@ -53,7 +53,7 @@ final class FirstContact {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the first future has the result
-    private void connect(Broker broker, Topology topology) {
+    void connect(Broker broker, Topology topology) {
         broker.start();
         var declared = broker.declare(topology).toCompletableFuture();
         var settled = new CountDownLatch(1);

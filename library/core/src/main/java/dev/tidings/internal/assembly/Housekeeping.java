@@ -1,7 +1,5 @@
 package dev.tidings.internal.assembly;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.internal.archive.ArchiveKeeper;
@@ -15,109 +13,83 @@ import dev.tidings.internal.change.OwnRecord;
 import dev.tidings.internal.change.Parking;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
-import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.description.ServiceRecorder;
 import dev.tidings.internal.description.ThisInstance;
 import dev.tidings.internal.description.TrendReporter;
-import dev.tidings.internal.inbox.LinkedInbox;
-import dev.tidings.internal.monitoring.AgeBudgets;
-import dev.tidings.internal.monitoring.HandlerWatch;
-import dev.tidings.internal.monitoring.Listeners;
-import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.QueueAges;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.outbox.Relay;
-import dev.tidings.internal.personal.KeyedFormat;
-import dev.tidings.internal.publish.DeclaredTypes;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
-import dev.tidings.internal.transaction.Messaging;
 import dev.tidings.internal.trouble.Lookout;
-import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.internal.trouble.TroubleNotes;
-import dev.tidings.spi.Broker;
-import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Store;
-import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The periodic jobs of one instance: they record it, watch it and clean up after it. Thread-safe. */
+/** The periodic jobs of an instance with a store: they record it, watch it and clean up after it. Thread-safe. */
 final class Housekeeping {
 
-    /** A little more than the store allows its query. */
-    private static final Duration SAMPLE_WAITS = Duration.ofSeconds(6);
-
-    private final Blueprint blueprint;
-    private final URI source;
-    private final Environment environment;
-    private final @Nullable Store store;
+    private final Assembly instance;
+    private final Store store;
     private final List<Subscription> subscriptions;
     private final Parts parts;
     private final ServiceDescription description;
     private final Housekeeper housekeeper;
+    private final Lookout lookout;
+
+    // A store of another maker may lack what these need.
     private final @Nullable ServiceRecorder recorder;
     private final @Nullable TrendReporter trends;
     private final @Nullable ChangeWatch changes;
-    private final Lookout lookout;
+    private final @Nullable ArchiveKeeper archive;
 
-    /** The parts that the jobs look after. Without a store, there is no relay and no inbox. */
+    /** The parts that the jobs look after. */
     record Parts(
-            Broker broker,
-            KeyedFormat format,
-            Messaging messaging,
-            @Nullable Relay relay,
+            Relay relay,
             Consumers consumers,
-            @Nullable LinkedInbox inbox,
+            InboxMemory memory,
             AddedExchanges exchanges,
             RecurringEngine recurring,
-            HandlerWatch watch,
-            Listeners listeners,
-            MessageCounts counts,
-            AgeBudgets ageBudgets) {}
+            Archiving archiving) {}
 
-    Housekeeping(Blueprint blueprint, String name, List<Subscription> subscriptions, Parts parts) {
-        var application = blueprint.application();
-        this.blueprint = blueprint;
-        this.source = application.source();
-        this.environment = blueprint.ports().environment();
-        this.store = blueprint.ports().store();
+    Housekeeping(Assembly instance, Store store, String name, List<Subscription> subscriptions, Parts parts) {
+        this.instance = instance;
+        this.store = store;
         this.subscriptions = subscriptions;
         this.parts = parts;
-
-        this.description = new ServiceDescription(subscriptions, application.sagas(), application.namedTypes());
-        this.recorder = newRecorder(description);
+        this.description = instance.descriptionOf(subscriptions);
+        this.housekeeper = new Housekeeper(instance.environment);
+        var changes = newChanges(name);
+        this.changes = changes;
+        this.recorder = newRecorder(queue -> changes == null || changes.isSettled(queue));
         this.trends = recorder == null ? null : newTrends(name);
-        this.housekeeper = new Housekeeper(environment);
-        this.changes = parts.inbox() == null ? null : newChanges(name, description, parts.inbox());
-        if (changes != null) {
-            housekeeper.add("changes", changes);
-            requireNonNull(recorder).recordOnly(changes::isSettled);
-        }
-        var sharing = SharedQueueWatch.of(parts.broker(), store, name, source, subscriptions);
+        if (changes != null) housekeeper.add("changes", changes);
+        var sharing = SharedQueueWatch.of(instance.broker(), store, name, instance.source, subscriptions);
         if (sharing != null) housekeeper.add("readers", sharing);
-        this.lookout = newLookout(sharing);
+        var work = instance.workOf(parts.consumers(), parts.recurring(), () -> troublesWith(sharing));
+        this.lookout = new Lookout(instance.broker(), store, work, instance.environment);
         addChores();
-        if (recorder != null) parts.messaging().published().whenNew(housekeeper.add("description", recorder));
+        if (recorder != null) instance.messaging().published().whenNew(housekeeper.add("description", recorder));
         if (trends != null) housekeeper.add("trends", trends);
+        Predicate<String> isSettled = queue -> changes != null && changes.isSettled(queue);
+        var queues = new QueueProgress(
+                subscriptions, instance.broker(), parts.consumers()::states, isSettled, instance.environment);
+        this.archive = parts.archiving().addChoresTo(housekeeper, name, queues);
     }
 
-    /** Adds the jobs of the archive. Returns null if the store has none. */
-    @Nullable
-    ArchiveKeeper keep(Archiving archiving, String name) {
-        var queues = new QueueProgress(
-                subscriptions,
-                parts.broker(),
-                parts.consumers()::states,
-                queue -> changes != null && changes.isSettled(queue),
-                environment);
-        return archiving.addChoresTo(housekeeper, name, queues);
+    void requireStableIds(boolean isDatabaseUp) {
+        if (archive != null && isDatabaseUp) archive.requireStableIds();
+    }
+
+    void reportArchive(boolean isDatabaseUp) {
+        if (archive != null && isDatabaseUp) archive.start();
     }
 
     void startTrends(boolean isDatabaseUp) {
@@ -128,12 +100,8 @@ final class Housekeeping {
         if (recorder != null) recorder.start(isDatabaseUp);
     }
 
-    void startChores() {
-        housekeeper.start();
-    }
-
-    void close() {
-        housekeeper.close();
+    Housekeeper housekeeper() {
+        return housekeeper;
     }
 
     @Nullable
@@ -149,97 +117,90 @@ final class Housekeeping {
         return lookout;
     }
 
-    private @Nullable ContractAnnouncer newAnnouncer() {
-        var contracts = blueprint.observers().contracts();
-        if (contracts == null) return null;
-        if (store == null) throw Blueprint.needsStore("announceContracts");
-        return new ContractAnnouncer(
-                store.announcements(),
-                source,
-                subscriptions,
-                contracts,
-                blueprint.ports().format(),
-                environment);
-    }
-
-    private @Nullable ChangeWatch newChanges(String name, ServiceDescription description, LinkedInbox inbox) {
-        if (store == null || !(store.serviceRecords() instanceof ChangeRecords.Source records)) return null;
-        var declared = Declaration.of(source, parts.broker().system(), subscriptions, description.queues());
+    private @Nullable ChangeWatch newChanges(String name) {
+        if (!(store.serviceRecords() instanceof ChangeRecords.Source records)) return null;
+        var broker = instance.broker();
+        var declared = Declaration.of(instance.source, broker.system(), subscriptions, description.queues());
         var parking = new Parking(
                 store.unhandled().messages(),
-                parts.format(),
-                blueprint.settings().limits());
+                instance.format(),
+                instance.blueprint.settings().limits());
         return new ChangeWatch(
                 new OwnRecord(records.changes(), name, declared),
                 parts.exchanges(),
                 new ChangeWatch.Parts(
-                        parts.broker(), parts.consumers().inlets(), inbox, parking, housekeeper, environment));
+                        broker,
+                        parts.consumers().inlets(),
+                        parts.memory().inbox(),
+                        parking,
+                        housekeeper,
+                        instance.environment));
     }
 
-    private @Nullable ServiceRecorder newRecorder(ServiceDescription description) {
-        var records = store == null ? null : store.serviceRecords();
+    private @Nullable ServiceRecorder newRecorder(Predicate<String> isSettled) {
+        var records = store.serviceRecords();
         if (records == null) return null;
         return new ServiceRecorder(
-                records, source, description, parts.messaging().published(), environment);
+                records,
+                instance.source,
+                description,
+                instance.messaging().published(),
+                isSettled,
+                instance.environment);
     }
 
     private @Nullable TrendReporter newTrends(String name) {
-        var records = store == null ? null : store.trends();
+        var records = store.trends();
         if (records == null) return null;
         var queues = subscriptions.stream()
-                .map(each -> QueueSubscription.from(each).queue())
+                .map(Subscription::queue)
                 .distinct()
                 .sorted()
                 .toList();
-        var ages = new QueueAges(parts.broker(), parts.consumers()::states, environment);
+        var ages = new QueueAges(instance.broker(), parts.consumers()::states, instance.environment);
         return new TrendReporter(
-                records, ThisInstance.named(name, source, queues), parts.counts(), ages::now, environment::nanoTime);
+                records,
+                ThisInstance.named(name, instance.source, queues),
+                instance.counts,
+                ages::now,
+                instance.environment::nanoTime);
     }
 
-    private Lookout newLookout(@Nullable SharedQueueWatch sharing) {
-        var declaredTypes = parts.broker().adapterPort(DeclaredTypes.class);
-        Supplier<List<Trouble>> ofChanges = () -> {
-            var all = new ArrayList<Trouble>();
-            if (changes != null) all.addAll(changes.troubles());
-            if (sharing != null) all.addAll(sharing.troubles());
-            if (changes != null && !parts.messaging().published().all().isEmpty())
-                all.addAll(changes.troublesOfPublisher());
-            if (declaredTypes != null) all.addAll(declaredTypes.contradictions());
-            all.addAll(parts.format().formatTroubles());
-            for (var queue : parts.watch().committingEarly())
-                all.add(TroubleKind.RISKY_SETUP.at(queue, 1, HandlerWatch.EARLY_COMMIT));
-            return all;
-        };
-        var work = new Lookout.Work(
-                parts.consumers().topology().queues(),
-                parts.consumers()::states,
-                parts.ageBudgets()::lateMessages,
-                parts.watch()::stuck,
-                parts.recurring()::failures,
-                ofChanges);
-        return new Lookout(parts.broker(), store, work, environment);
+    private List<Trouble> troublesWith(@Nullable SharedQueueWatch sharing) {
+        var all = new ArrayList<Trouble>();
+        if (changes != null) all.addAll(changes.troubles());
+        if (sharing != null) all.addAll(sharing.troubles());
+        if (changes != null && !instance.messaging().published().all().isEmpty())
+            all.addAll(changes.troublesOfPublisher());
+        return all;
     }
 
     private void addChores() {
-        var relay = parts.relay();
-        if (relay != null) relay.addChoresTo(housekeeper);
-        parts.consumers().addChoresTo(housekeeper);
-        var sources = new Sampler.Sources(
-                parts.broker(),
-                store,
-                parts.consumers()::states,
-                parts.watch(),
-                relay == null ? () -> null : relay::lanes,
-                () -> lookout.all(SAMPLE_WAITS),
-                changes == null ? Set::of : changes::formerQueues);
-        if (parts.listeners().isActive())
-            housekeeper.add("sampler", new Sampler(parts.listeners(), sources, environment));
-        var troubles = store == null ? null : store.troubles();
+        var environment = instance.environment;
+        parts.relay().addChoresTo(housekeeper);
+        if (!subscriptions.isEmpty())
+            housekeeper.add("inbox-keeper", parts.memory().keeper());
+        instance.addSampler(
+                housekeeper,
+                new Sampler.Sources(
+                        instance.broker(),
+                        store,
+                        parts.consumers()::states,
+                        instance.watch(),
+                        parts.relay()::lanes,
+                        lookout::all,
+                        changes == null ? Set::of : changes::formerQueues));
+        var troubles = store.troubles();
         if (troubles != null)
-            housekeeper.add("troubles", new TroubleNotes(troubles, source, lookout::own, environment));
-        var announcer = newAnnouncer();
-        if (announcer != null) housekeeper.add("contracts", announcer);
-        var age = blueprint.settings().retention();
-        if (store != null && age != null) housekeeper.add("retention", new RetentionKeeper(store, age, housekeeper));
+            housekeeper.add("troubles", new TroubleNotes(troubles, instance.source, lookout::own, environment));
+        var contracts = instance.blueprint.observers().contracts();
+        var format = instance.blueprint.ports().format();
+        if (contracts != null)
+            housekeeper.add(
+                    "contracts",
+                    new ContractAnnouncer(
+                            store.announcements(), instance.source, subscriptions, contracts, format, environment));
+        var age = instance.blueprint.settings().retention();
+        if (age != null) housekeeper.add("retention", new RetentionKeeper(store, age, housekeeper));
     }
 }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * The temporary queue of a broadcast subscription. It tells the application each time that messages may be missing:
  * when the queue is new, and when a message has failed. Thread-safe.
  */
-final class Broadcast implements FailureSink {
+final class Broadcast implements Source, FailureSink {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
@@ -53,7 +53,7 @@ final class Broadcast implements FailureSink {
 
     Broadcast(QueueSubscription subscription, Broker broker, Environment environment) {
         this.queue = subscription.queue();
-        this.bindings = Consumers.topologyOf(subscription).bindings();
+        this.bindings = subscription.topology().bindings();
         this.whenMissed = subscription.reach().whenMissed();
         this.broker = broker;
         this.environment = environment;
@@ -103,7 +103,8 @@ final class Broadcast implements FailureSink {
                 + " exclude each other, because " + why + ".");
     }
 
-    Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver) {
+    @Override
+    public Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver) {
         isConsumed = true;
         task.start();
         return broker.consumeTemporary(queue, bindings, prefetch, new TemporaryConsumer() {
@@ -124,7 +125,8 @@ final class Broadcast implements FailureSink {
     }
 
     /** Waits up to five seconds, so that the instance usually gets each message that follows its start. */
-    void awaitQueue() {
+    @Override
+    public void awaitQueue() {
         try {
             if (isConsumed && broker.takesMessages()) environment.await(firstTold, FIRST_QUEUE);
         } catch (InterruptedException e) {
@@ -132,7 +134,8 @@ final class Broadcast implements FailureSink {
         }
     }
 
-    void stop() {
+    @Override
+    public void stop() {
         task.stop();
     }
 

@@ -1,6 +1,7 @@
 package dev.tidings.internal.consumer;
 
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
+import dev.tidings.internal.consumer.concurrency.FairQueue;
 import dev.tidings.internal.consumer.concurrency.Gates;
 import dev.tidings.internal.consumer.concurrency.IsolationGate;
 import dev.tidings.internal.consumer.concurrency.PauseGate;
@@ -16,42 +17,63 @@ import dev.tidings.internal.consumer.failure.RepeatedFailures;
 import dev.tidings.internal.consumer.failure.RetryingSink;
 import dev.tidings.internal.consumer.failure.StoreFailureSink;
 import dev.tidings.internal.consumer.intake.BareMessages;
+import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
+import dev.tidings.internal.consumer.intake.HandledTypes;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
-import dev.tidings.internal.consumer.intake.LookAhead;
+import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.RawMessages;
 import dev.tidings.internal.consumer.intake.ReturnReader;
+import dev.tidings.internal.consumer.intake.StoredCopies;
+import dev.tidings.internal.consumer.intake.UnhandledCopies;
 import dev.tidings.internal.consumer.pipeline.AttemptReport;
-import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.HandlerCalls;
 import dev.tidings.internal.consumer.pipeline.HandlerRunner;
 import dev.tidings.internal.consumer.pipeline.Handlers;
+import dev.tidings.internal.consumer.pipeline.Pipeline;
+import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.monitoring.Listeners;
-import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.recurring.TickTurns;
 import dev.tidings.internal.transaction.ConnectionLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the consumer of each subscription and connects its parts. */
+/** Builds the consumer of each subscription. All choices between the kinds of queue are made here. */
 final class ConsumerFactory {
 
     private final Consumers.Parts parts;
-    private final IdempotentReceiver.@Nullable Memory memory;
+    private final Consumers.@Nullable StoreParts store;
     private final IsolationGate isolation;
     private final ConnectionLimiter limiter;
     private final List<ReturnReader> returnReaders = new ArrayList<>();
+    private final Map<String, Inlet> inlets = new HashMap<>();
 
-    /** @param memory null without an inbox: messages are handled at least once */
-    ConsumerFactory(Consumers.Parts parts, IdempotentReceiver.@Nullable Memory memory) {
+    /**
+     * The choices for one queue.
+     *
+     * @param batch the most messages in one transaction
+     * @param destination the place of failed messages, to which the sink takes them
+     */
+    private record Setup(
+            Source source,
+            QueueKind kind,
+            StoredCopies copies,
+            TickTurns ticks,
+            int batch,
+            Destination destination,
+            RetryingSink failures) {}
+
+    ConsumerFactory(Consumers.Parts parts, Consumers.@Nullable StoreParts store) {
         this.parts = parts;
-        this.memory = memory;
+        this.store = store;
         this.isolation = new IsolationGate(parts.environment());
-        int reserved = parts.inbox() == null ? 1 : 2; // a store keeps one connection to listen
+        int reserved = store == null ? 1 : 2; // a store keeps one connection to listen
         this.limiter = new ConnectionLimiter(
                 parts.unitOfWork().poolSize(), reserved + parts.broker().heldConnections(), parts.environment());
     }
@@ -59,81 +81,119 @@ final class ConsumerFactory {
     QueueConsumer consumerOf(QueueSubscription subscription) {
         var queue = subscription.queue();
         var environment = parts.environment();
-        var broadcast = subscription.isBroadcast() ? new Broadcast(subscription, parts.broker(), environment) : null;
-        var unhandled = broadcast == null ? parts.unhandled() : null;
         var handled = subscription.handledTypes(parts.exchanges());
         var gates = gatesOf(subscription);
-
-        // intake
         var bare = BareMessages.of(subscription, handled, subscription.bareRules(), parts.format(), environment);
         var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
         var records = new ForeignRecords(subscription.isOrdered());
         var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records);
-        var returns = unhandled == null
-                ? null
-                : new ReturnReader(subscription, unhandled.returns(), reader, gates, environment);
-        if (returns != null) returnReaders.add(returns);
-        var once = subscription.isOnce() ? memory : null;
-        var receiver = new IdempotentReceiver(queue, subscription.ordering(), parts.unitOfWork(), once, unhandled);
-        if (memory != null
-                && once == null
-                && subscription.isOfSaga()
-                && parts.unitOfWork().hasStableIds()) receiver.keepReceipts(memory);
-        var postponement = unhandled == null || (subscription.isOrdered() && !subscription.isBlocking())
-                ? null
-                : new Postponement(subscription.isBlocking(), once, unhandled.messages());
 
-        // pipeline
-        var handlers = Handlers.of(handled, subscription.handlings(), parts.answers(), parts.format())
-                .and(subscription.handlers().byPattern(), parts.format());
-        var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter, once != null || subscription.isOfSaga());
-        var counts = parts.counts().of(queue);
-        var report = new AttemptReport(queue, parts.listeners(), counts, environment);
-        var batching = new BatchRunner.Parts(receiver, handlers, calls, parts.tracing(), report);
-        var joint = subscription.jointHandler();
-        var ticks = new TickTurns(
-                broadcast == null ? parts.recurrences() : null, once != null, parts.unitOfWork(), environment);
-        var runner = new HandlerRunner(queue, batching, ticks, joint);
-        var batches = (once == null && joint == null) || subscription.batch() == 1
-                ? null
-                : new BatchRunner(queue, batching, joint, FailureClassifier::isOwnOutage);
-
-        // failure
-        var own = new OwnParts(parts.broker(), parts.inbox(), callsOf(queue, OwnParts.ANSWERS_WITHIN), environment);
-        var repeated = new RepeatedFailures(own, subscription.concurrency());
-        var withoutStore = broadcast == null ? Destination.DEAD_LETTER_QUEUE : Destination.LOG;
-        var classifier = new FailureClassifier(
-                subscription.retryPolicy(),
-                returns != null ? Destination.STORE : withoutStore,
-                repeated,
-                gates.stopping(),
-                environment);
-        var failures = broadcast == null
-                ? new RetryingSink(counting(sinkOf(subscription, returns), counts), gates.stopping(), parts.listeners())
-                : new RetryingSink(broadcast, gates.stopping(), Listeners.NONE); // there is no dead letter to report
-
+        var waiting = new FairQueue<InboundMessage>(
+                each -> each.claim() != null, subscription.concurrency(), environment::nanoTime);
+        var setup = store == null || subscription.isBroadcast()
+                ? withoutStore(subscription, gates)
+                : withStore(subscription, store, reader, waiting, gates);
+        var kind = setup.kind();
+        var pipeline = pipelineOf(subscription, handled, kind.deduplication());
         var processor = new MessageProcessor(
                 gates,
                 type -> raw != null || handled.types().named(type) != null,
-                runner,
-                report,
-                classifier,
-                failures,
-                returns,
-                postponement);
-        var consumer = new QueueConsumer(
+                new HandlerRunner(pipeline, kind.rules(), setup.copies(), setup.ticks()),
+                pipeline.report(),
+                classifierOf(subscription, setup.destination(), gates),
+                setup.failures(),
+                new Postponement(setup.copies(), kind.deduplication()));
+        var batches = kind.rules().batchesOf(setup.batch(), pipeline);
+        return new QueueConsumer(
                 subscription,
                 parts.broker(),
-                new QueueConsumer.Parts(gates, reader, returns, processor, batches, broadcast),
+                new QueueConsumer.Parts(
+                        setup.source(), setup.copies(), reader, waiting, kind, gates, batches, processor),
                 environment);
-        if (once != null && batches == null && !subscription.isOrdered())
-            receiver.lookAhead(new LookAhead(queue, once, consumer::waiting, environment));
-        return consumer;
+    }
+
+    /** Each message is handled at least once, and alone. A broadcast has no dead letters. */
+    private Setup withoutStore(QueueSubscription subscription, Gates gates) {
+        var kind = new QueueKind(StoredCopies.NONE::begin, QueueKind.Rules.USUAL);
+        var ticks = new TickTurns(null, false, parts.unitOfWork(), parts.environment());
+        if (subscription.isBroadcast()) {
+            var broadcast = new Broadcast(subscription, parts.broker(), parts.environment());
+            var failures = new RetryingSink(broadcast, gates.stopping(), Listeners.NONE);
+            return new Setup(broadcast, kind, StoredCopies.NONE, ticks, 1, Destination.LOG, failures);
+        }
+        var failures = reporting(sinkAtBroker(subscription), subscription, gates);
+        return new Setup(
+                inletOf(subscription), kind, StoredCopies.NONE, ticks, 1, Destination.DEAD_LETTER_QUEUE, failures);
+    }
+
+    private Setup withStore(
+            QueueSubscription subscription,
+            Consumers.StoreParts store,
+            MessageReader reader,
+            FairQueue<InboundMessage> waiting,
+            Gates gates) {
+        var unhandled = store.unhandled();
+        var returns = new ReturnReader(subscription, unhandled.returns(), reader, gates, parts.environment());
+        returnReaders.add(returns);
+        var copies = new UnhandledCopies(subscription.ordering(), unhandled, returns, parts.unitOfWork());
+        boolean looksAhead = subscription.batch() == 1 && !subscription.isOrdered();
+        Deduplication usual = subscription.isOnce()
+                ? new IdempotentReceiver(
+                        subscription.queue(),
+                        store.memory(),
+                        copies,
+                        parts.unitOfWork(),
+                        most -> looksAhead ? waiting.peekFresh(most) : List.of())
+                : copies::begin;
+        var kind = subscription.isOwn()
+                ? store.ownKinds().apply(subscription.queue(), usual)
+                : new QueueKind(usual, QueueKind.Rules.USUAL);
+        var sink = new StoreFailureSink(
+                unhandled.messages(), returns, sinkAtBroker(subscription), subscription.isBlocking());
+        return new Setup(
+                inletOf(subscription),
+                kind,
+                copies,
+                new TickTurns(store.recurrences(), subscription.isOnce(), parts.unitOfWork(), parts.environment()),
+                subscription.batch(),
+                Destination.STORE,
+                reporting(sink, subscription, gates));
     }
 
     /** Returns those of the consumers that were built so far. */
     List<ReturnReader> returnReaders() {
         return List.copyOf(returnReaders);
+    }
+
+    Map<String, Inlet> inlets() {
+        return inlets;
+    }
+
+    private Inlet inletOf(QueueSubscription subscription) {
+        var inlet = new Inlet(subscription, parts.broker());
+        inlets.put(subscription.queue(), inlet);
+        return inlet;
+    }
+
+    private Pipeline pipelineOf(QueueSubscription subscription, HandledTypes handled, Deduplication deduplication) {
+        var queue = subscription.queue();
+        var handlers = Handlers.of(
+                        handled, subscription.handlings(), store == null ? null : store.answers(), parts.format())
+                .and(subscription.handlers().byPattern(), parts.format());
+        boolean isOnce = store != null && (subscription.isOnce() || subscription.isOwn());
+        var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter, isOnce);
+        var report = new AttemptReport(queue, parts.listeners(), parts.counts().of(queue), parts.environment());
+        return new Pipeline(
+                queue, deduplication, handlers, calls, parts.tracing(), report, FailureClassifier::isOwnOutage);
+    }
+
+    private FailureClassifier classifierOf(QueueSubscription subscription, Destination destination, Gates gates) {
+        var check = callsOf(subscription.queue(), OwnParts.ANSWERS_WITHIN);
+        var own = new OwnParts(
+                parts.broker(), store == null ? null : store.memory().inbox(), check, parts.environment());
+        var repeated = new RepeatedFailures(own, subscription.concurrency());
+        return new FailureClassifier(
+                subscription.retryPolicy(), destination, repeated, gates.stopping(), parts.environment());
     }
 
     private HandlerCalls callsOf(String queue, @Nullable Duration timeout) {
@@ -148,24 +208,22 @@ final class ConsumerFactory {
                 FailureClassifier::isOwnOutage,
                 stopping,
                 parts.environment());
-        var pause = new PauseGate(stopping, parts.pauses() != null);
+        var pause = new PauseGate(stopping, store != null);
         var rate = new RateGate(subscription.maxPerSecond(), stopping, parts.environment());
         return new Gates(stopping, pause, rate, breaker, isolation);
     }
 
-    private static FailureSink counting(FailureSink sink, MessageCounts.OfQueue counts) {
-        return (message, failure) -> {
+    private RetryingSink reporting(FailureSink sink, QueueSubscription subscription, Gates gates) {
+        var counts = parts.counts().of(subscription.queue());
+        FailureSink counting = (message, failure) -> {
             sink.store(message, failure);
             if (failure.retryAfter() == null) counts.parked();
         };
+        return new RetryingSink(counting, gates.stopping(), parts.listeners());
     }
 
-    private FailureSink sinkOf(QueueSubscription subscription, @Nullable ReturnReader returns) {
+    private FailureSink sinkAtBroker(QueueSubscription subscription) {
         var deadLetters = new DeadLetterQueue(parts.broker(), subscription.deadLetterQueue(), parts.environment());
-        var atBroker = new BrokerFailureSink(deadLetters, parts.environment());
-        var unhandled = parts.unhandled();
-        return unhandled == null || returns == null
-                ? atBroker
-                : new StoreFailureSink(unhandled.messages(), returns, atBroker, subscription.isBlocking());
+        return new BrokerFailureSink(deadLetters, parts.environment());
     }
 }

@@ -6,7 +6,6 @@ import dev.tidings.Ordering;
 import dev.tidings.Subscription;
 import dev.tidings.internal.consumer.failure.RetryPolicy;
 import dev.tidings.internal.consumer.intake.BareRules;
-import dev.tidings.internal.consumer.pipeline.JointHandler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout null for none
  * @param batch 0 for the default
  * @param retry null for the default
- * @param joint null unless this is a queue of Tidings that has batches without the inbox
+ * @param isOwn whether an engine of Tidings has declared the queue
  */
 record ConsumerSettings(
         int concurrency,
@@ -31,64 +30,64 @@ record ConsumerSettings(
         Ordering ordering,
         @Nullable CircuitBreaker breaker,
         BareRules bare,
-        @Nullable JointHandler joint) {
+        boolean isOwn) {
 
     static final ConsumerSettings DEFAULT = new ConsumerSettings(
-            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, Ordering.NONE, null, BareRules.NONE, null);
+            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, Ordering.NONE, null, BareRules.NONE, false);
 
     ConsumerSettings concurrency(int concurrency) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings perSecond(int perSecond) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings ageBudget(Duration ageBudget) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings timeout(Duration timeout) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings atLeastOnce() {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings batch(int batch) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings retry(RetryPolicy retry) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings ordering(Ordering ordering) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings breaker(CircuitBreaker breaker) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
     ConsumerSettings bare(BareRules bare) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
     }
 
-    ConsumerSettings joint(int batch, JointHandler joint) {
+    ConsumerSettings own() {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, joint);
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, true);
     }
 
     RetryPolicy policy() {
@@ -112,7 +111,7 @@ record ConsumerSettings(
                 ordering.compareTo(other.ordering()) > 0 ? ordering : other.ordering(),
                 breaker == null ? other.breaker() : breaker,
                 bare.and(other.bare(), queue),
-                null);
+                false);
     }
 
     private static int lowerRate(int one, int other) {

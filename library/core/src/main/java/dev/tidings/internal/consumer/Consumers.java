@@ -6,11 +6,11 @@ import dev.tidings.Limits;
 import dev.tidings.Pauses;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.AllSteps;
-import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.ExchangePast;
-import dev.tidings.internal.consumer.intake.IdempotentReceiver;
+import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.consumer.intake.ReturnReader;
-import dev.tidings.internal.inbox.InboxKeeper;
+import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.monitoring.Listeners;
@@ -26,7 +26,6 @@ import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.store.Answers;
 import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.DueWork;
-import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Recurrences;
 import dev.tidings.spi.store.Unhandled;
 import java.sql.SQLException;
@@ -37,9 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,48 +49,18 @@ public final class Consumers {
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
     private final Environment environment;
-    private final Collection<QueueSubscription> subscriptions;
+    private final List<QueueSubscription> subscriptions;
     private final List<QueueConsumer> consumers;
-    private final @Nullable Unhandled unhandled;
-    private final @Nullable InboxKeeper keeper;
-    private final @Nullable PauseWatch pauses;
     private final List<ReturnReader> retries;
+    private final Map<String, Inlet> inlets;
+    private final @Nullable StoreParts store;
+    private final @Nullable PauseWatch pauses;
 
-    private Consumers(
-            Environment environment,
-            Collection<QueueSubscription> subscriptions,
-            List<QueueConsumer> consumers,
-            @Nullable Unhandled unhandled,
-            @Nullable InboxKeeper keeper,
-            @Nullable PauseWatch pauses,
-            List<ReturnReader> retries) {
-        this.environment = environment;
-        this.subscriptions = subscriptions;
-        this.consumers = consumers;
-        this.unhandled = unhandled;
-        this.keeper = keeper;
-        this.pauses = pauses;
-        this.retries = retries;
-    }
-
-    /**
-     * Parts that all consumers share.
-     *
-     * @param inbox null if messages are handled at least once
-     * @param unhandled null if failed messages go to the broker
-     * @param answers null if no command is answered
-     * @param pauses null without a store
-     * @param recurrences null if ticks take turns only within this instance
-     */
+    /** Parts that all consumers share. */
     public record Parts(
             Broker broker,
             MessageFormat format,
             UnitOfWork unitOfWork,
-            @Nullable Inbox inbox,
-            @Nullable Unhandled unhandled,
-            @Nullable Answers answers,
-            @Nullable Pauses pauses,
-            @Nullable Recurrences recurrences,
             ExchangePast exchanges,
             Limits limits,
             Listeners listeners,
@@ -102,64 +70,80 @@ public final class Consumers {
             Environment environment) {}
 
     /**
-     * @param retention how long the inbox remembers a message
-     * @throws ConfigurationException if a type cannot be read, or if a subscription needs a store and there is none
+     * Their parts of the store.
+     *
+     * @param recurrences null if the store has none
+     * @param ownKinds takes the name and the usual deduplication of a queue that Tidings has declared for itself
      */
-    public static Consumers of(Collection<? extends Subscription> declared, Parts parts, Duration retention) {
-        var subscriptions = declared.stream().map(QueueSubscription::from).toList();
+    public record StoreParts(
+            InboxMemory memory,
+            Unhandled unhandled,
+            Answers answers,
+            Pauses pauses,
+            @Nullable Recurrences recurrences,
+            BiFunction<String, Deduplication, QueueKind> ownKinds) {}
+
+    /** @throws ConfigurationException if a type cannot be read, or if a subscription needs a store and there is none */
+    public Consumers(Collection<? extends Subscription> declared, Parts parts, @Nullable StoreParts store) {
+        this.environment = parts.environment();
+        this.subscriptions = declared.stream().map(QueueSubscription::from).toList();
         for (var subscription : subscriptions) {
-            parts.format().requireReadable(subscription.types());
-            subscription.reach().bindings().requireReachable(subscription);
-            if (subscription.isBroadcast()) Broadcast.requireFit(subscription);
-            subscription.rules().requireBatchesAreWanted();
-            if (subscription.handlers().takesLists()) warnOfShortLists(subscription, parts);
-            if (subscription.isOrdered() && parts.unhandled() == null)
-                throw new ConfigurationException("Subscription " + subscription.queue()
-                        + " is ordered and needs a store for messages that wait. " + Advice.addStore());
-            warnOfSeveralSources(subscription, parts.broker());
-            warnOfMissingSubjects(subscription);
-            requireFitForMove(subscription, parts);
-            if (!subscription.answers().isEmpty() && parts.answers() == null)
-                throw new ConfigurationException("Subscription " + subscription.queue()
-                        + " answers commands and needs a store for the answers. " + Advice.addStore());
+            requireFit(subscription, parts);
+            if (store == null) requireFitWithoutStore(subscription);
         }
-        var memory = parts.inbox() == null
-                ? null
-                : IdempotentReceiver.Memory.of(parts.inbox(), retention, parts.broker(), parts.environment());
-        var factory = new ConsumerFactory(parts, memory);
-        var consumers = subscriptions.stream().map(factory::consumerOf).toList();
-        return new Consumers(
-                parts.environment(),
-                subscriptions,
-                consumers,
-                parts.unhandled(),
-                memory == null ? null : memory.keeper(),
-                watchOf(consumers, parts),
-                factory.returnReaders());
+        var factory = new ConsumerFactory(parts, store);
+        this.consumers = subscriptions.stream().map(factory::consumerOf).toList();
+        this.retries = factory.returnReaders();
+        this.inlets = factory.inlets();
+        this.store = store;
+        this.pauses = store == null ? null : new PauseWatch(store.pauses(), consumers, parts.watch(), environment);
     }
 
-    private static void requireFitForMove(QueueSubscription subscription, Parts parts) {
+    private static void requireFit(QueueSubscription subscription, Parts parts) {
+        parts.format().requireReadable(subscription.types());
+        subscription.reach().bindings().requireReachable(subscription);
+        if (subscription.isBroadcast()) {
+            Broadcast.requireFit(subscription);
+            refuseMove(subscription, ", because it is a broadcast. Remove formerly.");
+        }
+        subscription.rules().requireBatchesAreWanted();
+        warnOfShortLists(subscription, parts);
+        warnOfSeveralSources(subscription, parts.broker());
+        warnOfMissingSubjects(subscription);
+    }
+
+    private static void requireFitWithoutStore(QueueSubscription subscription) {
+        if (subscription.takesLists())
+            log.warn("each list has one message, queue={}: there is no store", subscription.queue());
+        if (subscription.isOrdered())
+            throw new ConfigurationException("Subscription " + subscription.queue()
+                    + " is ordered and needs a store for messages that wait. " + Advice.addStore());
+        refuseMove(subscription, " without a store. Keep the queue's name, or first deploy with a store.");
+        if (!subscription.answers().isEmpty())
+            throw new ConfigurationException("Subscription " + subscription.queue()
+                    + " answers commands and needs a store for the answers. " + Advice.addStore());
+    }
+
+    private static void refuseMove(QueueSubscription subscription, String why) {
         var formerly = subscription.identity().formerly();
-        if (formerly != null && !formerly.isEmpty() && (parts.inbox() == null || subscription.isBroadcast()))
-            throw new ConfigurationException("Subscription " + subscription.queue() + " cannot continue " + formerly
-                    + (subscription.isBroadcast()
-                            ? ", because it is a broadcast. Remove formerly."
-                            : " without a store. Keep the queue's name, or first deploy with a store."));
+        if (formerly != null && !formerly.isEmpty())
+            throw new ConfigurationException(
+                    "Subscription " + subscription.queue() + " cannot continue " + formerly + why);
     }
 
     private static void warnOfShortLists(QueueSubscription subscription, Parts parts) {
         boolean isWrapped = subscription.handlings().values().stream()
                 .anyMatch(each -> each.takesLists() && each.listHandler() == null);
-        if (parts.inbox() == null)
-            log.warn("each list has one message, queue={}: there is no store", subscription.queue());
-        else if (isWrapped || !parts.unitOfWork().interception().allowsLists())
+        if (isWrapped
+                || (subscription.takesLists()
+                        && !parts.unitOfWork().interception().allowsLists()))
             log.warn(
                     "each list has one message, queue={}: an interceptor, a wrapper or a propagated context needs each message alone",
                     subscription.queue());
     }
 
     private static void warnOfMissingSubjects(QueueSubscription subscription) {
-        if (!subscription.isOrdered() || subscription.jointHandler() != null) return;
+        if (!subscription.isOrdered() || subscription.isOwn()) return;
         var types = subscription.types().all().stream()
                 .filter(type -> !type.declaresSubject())
                 .map(MessageType::name)
@@ -173,18 +157,8 @@ public final class Consumers {
                     types);
     }
 
-    /** The queue for a saga's events is exempt: the tables decide there, and the broker holds its timeouts back. */
-    static Set<String> sourcesWithoutOrder(QueueSubscription subscription, Broker broker) {
-        if (!subscription.isOrdered()
-                || subscription.jointHandler() != null
-                || broker.capabilities().contains(Broker.Capability.QUEUE_ORDER)) return Set.of();
-        var sources = new TreeSet<>(topologyOf(subscription).exchanges());
-        if (subscription.types().all().stream().anyMatch(type -> !type.isBound())) sources.add(subscription.queue());
-        return sources;
-    }
-
     private static void warnOfSeveralSources(QueueSubscription subscription, Broker broker) {
-        var sources = sourcesWithoutOrder(subscription, broker);
+        var sources = subscription.sourcesWithoutOrder(broker);
         if (sources.size() > 1)
             log.warn(
                     "no order between topics, queue={} topics={}; each subject is in order only within its topic."
@@ -194,33 +168,14 @@ public final class Consumers {
                     sources);
     }
 
-    private static @Nullable PauseWatch watchOf(List<QueueConsumer> consumers, Parts parts) {
-        var pauses = parts.pauses();
-        return pauses == null ? null : new PauseWatch(pauses, consumers, parts.watch(), parts.environment());
-    }
-
     /** Returns each queue, its dead letter queue and a binding for each type. Of a broadcast, only the exchanges last. */
     public Topology topology() {
         var topology = Topology.empty();
         for (var subscription : subscriptions) {
-            var own = topologyOf(subscription);
+            var own = subscription.topology();
             topology = topology.and(
                     subscription.isBroadcast() ? new Topology(own.exchanges(), Set.of(), Set.of(), Set.of()) : own);
         }
-        return topology;
-    }
-
-    static Topology topologyOf(QueueSubscription subscription) {
-        var topology = subscription.isOrdered()
-                ? Topology.empty().orderedQueue(subscription.queue())
-                : Topology.empty().queue(subscription.queue());
-        topology = topology.queue(subscription.deadLetterQueue());
-        var handled = subscription.handledTypes();
-        for (var type : handled.types().all())
-            for (var exchange : handled.exchangesOf(type))
-                for (var key : subscription.keysOf(type)) topology = topology.bind(exchange, key, subscription.queue());
-        for (var each : subscription.patterns())
-            topology = topology.bind(each.exchange(), each.pattern(), subscription.queue());
         return topology;
     }
 
@@ -239,7 +194,7 @@ public final class Consumers {
     }
 
     public Map<String, Inlet> inlets() {
-        return consumers.stream().collect(Collectors.toMap(QueueConsumer::queue, QueueConsumer::inlet));
+        return inlets;
     }
 
     public void found(DueWork.Found work) {
@@ -248,18 +203,6 @@ public final class Consumers {
 
     public List<ConsumerState> states() {
         return consumers.stream().map(QueueConsumer::state).toList();
-    }
-
-    /**
-     * Lets a saga's queue handle its repaired messages before it fetches. A later start with the same key would otherwise
-     * begin the saga again, under another id. Call it before the start.
-     */
-    public void letSagasAwait(Predicate<String> isInRepair) {
-        consumers.forEach(each -> each.awaitRepairs(isInRepair));
-    }
-
-    public void addChoresTo(Housekeeper housekeeper) {
-        if (keeper != null && !consumers.isEmpty()) housekeeper.add("inbox-keeper", keeper);
     }
 
     /** Begins to fetch messages. Idempotent; does nothing after {@link #close}. */
@@ -301,11 +244,11 @@ public final class Consumers {
 
     /** Runs on its own thread, so that an outage of the database cannot hold up the caller. */
     private void giveBack(List<Claimed> claims, CountDownLatch givenBack) {
-        if (unhandled == null || claims.isEmpty()) {
+        if (store == null || claims.isEmpty()) {
             givenBack.countDown();
             return;
         }
-        var returns = unhandled.returns();
+        var returns = store.unhandled().returns();
         Thread.ofVirtual().name("tidings-give-back").start(() -> {
             try {
                 returns.release(claims);

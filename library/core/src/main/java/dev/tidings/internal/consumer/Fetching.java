@@ -16,7 +16,6 @@ import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -42,14 +41,12 @@ final class Fetching {
     private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
     private final QueueSubscription subscription;
-    private final Inlet inlet;
     private final QueueConsumer.Parts parts;
     private final Gates gates;
     private final Consumer<InboundMessage> receiver;
     private final Environment environment;
     private final BackgroundTask task;
     private final ReentrantLock lock = new ReentrantLock(); // guards the fields below that are not volatile
-    private volatile BooleanSupplier mustWait = () -> false;
     private volatile boolean isDatabaseSilent;
     private boolean awaitsDatabase;
     private final HandOver handOver;
@@ -62,7 +59,6 @@ final class Fetching {
             Consumer<InboundMessage> receiver,
             Environment environment) {
         this.subscription = subscription;
-        this.inlet = new Inlet(subscription, broker);
         this.parts = parts;
         this.gates = parts.gates();
         this.receiver = receiver;
@@ -80,15 +76,6 @@ final class Fetching {
         gates.breaker().onChange(task::wake);
     }
 
-    /** Adds a condition that delays each begin of a consumption, and ends none. */
-    void waitWhile(BooleanSupplier condition) {
-        mustWait = condition;
-    }
-
-    Inlet inlet() {
-        return inlet;
-    }
-
     /** Begins to consume before it returns, if the gates are open. */
     void start() {
         if (subscription.isOrdered() && subscription.concurrency() > handOver.prefetch())
@@ -98,9 +85,8 @@ final class Fetching {
                     subscription.queue(),
                     subscription.concurrency());
         var unused = adjust();
-        var broadcast = parts.broadcast();
-        if (parts.returns() != null || subscription.circuitBreaker() != null || broadcast != null) task.start();
-        if (broadcast != null) broadcast.awaitQueue();
+        task.start();
+        parts.source().awaitQueue();
     }
 
     /** Reports whether the database has left the last look for pauses unanswered. */
@@ -125,7 +111,9 @@ final class Fetching {
             var obstacles = new Obstacles(gates.pause().isPaused(), breaker, awaitsDatabase);
             giveWayTo(obstacles);
             if (handOver.phase() == Phase.IDLE && !obstacles.any()) {
-                if (!hasRoom() || (breaker == State.HALF_OPEN && hasProbe()) || mustWait.getAsBoolean()) return SOON;
+                if (!hasRoom()
+                        || (breaker == State.HALF_OPEN && hasProbe())
+                        || !parts.kind().deduplication().isReady()) return SOON;
                 consume();
             }
             if (handOver.phase() == Phase.RECALLING) return SOON;
@@ -152,7 +140,7 @@ final class Fetching {
     }
 
     private boolean canPostpone() {
-        return parts.processor().postponement() != null;
+        return parts.copies().canPostpone();
     }
 
     private void giveWayTo(Obstacles obstacles) {
@@ -175,18 +163,13 @@ final class Fetching {
     /** Without this check, each test of a breaker would move more messages from the broker to the store. */
     private boolean hasProbe() {
         if (environment.nanoTime() - stoppedAt > FRESH_PROBES.toNanos()) return false;
-        var returns = parts.returns();
-        return handOver.held().count() > 0 || (returns != null && !returns.lacksProbe());
+        return handOver.held().count() > 0 || parts.copies().mayHaveProbe();
     }
 
     private void consume() {
         var deliveries = handOver.held();
         Consumer<Delivery> holding = delivery -> receiver.accept(deliveries.add(delivery));
-        var broadcast = parts.broadcast();
-        handOver.began(
-                broadcast == null
-                        ? inlet.consume(handOver.prefetch(), holding)
-                        : broadcast.consume(handOver.prefetch(), holding));
+        handOver.began(parts.source().consume(handOver.prefetch(), holding));
     }
 
     /**
@@ -204,7 +187,7 @@ final class Fetching {
     /** Call it after the stop has begun. */
     void stop() {
         task.stop();
-        if (parts.broadcast() != null) parts.broadcast().stop();
+        parts.source().stop();
         locked(handOver::stopBegan);
     }
 

@@ -56,7 +56,7 @@ public final class Inheritance {
             resolved = withFitting(
                     candidates.stream().filter(each -> !leftOut.contains(each)).toList());
         }
-        if (declared.jointHandler() != null) return resolved; // a saga guards its start, and its waits cannot loop
+        if (declared.isOwn()) return resolved; // its engine guards against loops
         for (var parent : declared.handlerKeys()) resolved = guarded(resolved, parent, candidates);
         return resolved;
     }
@@ -123,8 +123,8 @@ public final class Inheritance {
         var wider =
                 subscription.handlingAs(type.javaClass(), parents.getFirst()).with(bindings);
         wider.bareRules().requireDistinct(wider.queue(), wider.handledTypes());
-        var sources = Consumers.sourcesWithoutOrder(wider, broker);
-        if (sources.size() > Consumers.sourcesWithoutOrder(declared, broker).size())
+        var sources = wider.sourcesWithoutOrder(broker);
+        if (sources.size() > declared.sourcesWithoutOrder(broker).size())
             throw new ConfigurationException("The queue is ordered, but this broker has no order between "
                     + String.join(" and ", sources) + ". If it needs no such order, add a handler for the subclass.");
         bindings.check().accept(wider);

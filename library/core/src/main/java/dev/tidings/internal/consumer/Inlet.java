@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Connects a consumer with its queue. While it is held, the consumer works as usual, but gets nothing from that queue. A
  * move can bring it the deliveries of a former one. Thread-safe.
  */
-public final class Inlet {
+public final class Inlet implements Source {
     private final QueueSubscription subscription;
     private final Broker broker;
     private final ReentrantLock lock = new ReentrantLock();
@@ -46,7 +46,8 @@ public final class Inlet {
         return last == null || last.isClosed ? null : last;
     }
 
-    Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver) {
+    @Override
+    public Broker.Consumption consume(int prefetch, Consumer<Delivery> receiver) {
         var next = new Tap(prefetch, receiver);
         locked(() -> {
             if (!isHeld) next.connect();

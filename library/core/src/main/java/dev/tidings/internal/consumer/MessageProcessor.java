@@ -10,7 +10,6 @@ import dev.tidings.internal.consumer.failure.FailureClassifier;
 import dev.tidings.internal.consumer.failure.RetryingSink;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.Postponement;
-import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.Attempt;
 import dev.tidings.internal.consumer.pipeline.AttemptOutcome;
 import dev.tidings.internal.consumer.pipeline.AttemptReport;
@@ -24,51 +23,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles the messages of one queue. It retries each until it takes effect, is stored, or is given back. Thread-safe.
+ *
+ * @param hasHandler whether messages of a type have a handler here
  */
-final class MessageProcessor {
+record MessageProcessor(
+        Gates gates,
+        Predicate<String> hasHandler,
+        HandlerRunner runner,
+        AttemptReport report,
+        FailureClassifier classifier,
+        RetryingSink failures,
+        Postponement postponement) {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
     /** After this many internal errors in a row, a message becomes a dead letter. */
     private static final int MOST_INTERNAL_ERRORS = 5;
-
-    private final Gates gates;
-    private final Predicate<String> hasHandler;
-    private final HandlerRunner runner;
-    private final AttemptReport report;
-    private final FailureClassifier classifier;
-    private final RetryingSink failures;
-    private final @Nullable ReturnReader returns;
-    private final @Nullable Postponement postponement;
-
-    /**
-     * @param hasHandler whether messages of a type have a handler here
-     * @param returns null without a store
-     * @param postponement null without a store, and if the store would lose the order
-     */
-    MessageProcessor(
-            Gates gates,
-            Predicate<String> hasHandler,
-            HandlerRunner runner,
-            AttemptReport report,
-            FailureClassifier classifier,
-            RetryingSink failures,
-            @Nullable ReturnReader returns,
-            @Nullable Postponement postponement) {
-        this.gates = gates;
-        this.hasHandler = hasHandler;
-        this.runner = runner;
-        this.report = report;
-        this.classifier = classifier;
-        this.failures = failures;
-        this.returns = returns;
-        this.postponement = postponement;
-    }
-
-    @Nullable
-    Postponement postponement() {
-        return postponement;
-    }
 
     void process(InboundMessage message) {
         var run = new Run(message);
@@ -130,7 +100,7 @@ final class MessageProcessor {
         /** Moves the delivery to the store. If the store cannot keep its order, it returns with its consumption. */
         @SuppressWarnings("CatchingUnchecked") // decoding may have ended with an Error
         private boolean goesOnAfterRecall() {
-            if (postponement == null) return false;
+            if (!postponement.isPossible()) return false;
             long began = report.begin();
             var none = new Attempt(message, attempt, BreakerGate.Permit.FREE);
             AttemptOutcome outcome;
@@ -155,13 +125,13 @@ final class MessageProcessor {
                     message.done();
                     yield false;
                 }
-                case AttemptOutcome.Stored(var claim) -> {
-                    owesAck = postponement == null;
+                case AttemptOutcome.Stored(var adoption) -> {
+                    owesAck = !postponement.isPossible();
                     if (owesAck) message.adopted();
                     else message.done();
-                    message = requireNonNull(returns).adopt(claim);
+                    message = adoption.get();
                     attempt = message.attempt();
-                    place = postponement == null ? Place.PAST_THE_GATES : Place.STORE;
+                    place = owesAck ? Place.PAST_THE_GATES : Place.STORE;
                     yield true;
                 }
                 case AttemptOutcome.Wait(var delay, var cause) -> {
@@ -169,9 +139,9 @@ final class MessageProcessor {
                     yield waited(delay, ++waits);
                 }
                 case AttemptOutcome.OutOfTurn(var note) -> {
-                    if (postponement != null) failures.store(message, note);
+                    if (postponement.isPossible()) failures.store(message, note);
                     else message.stalled();
-                    yield postponement == null && waited(requireNonNull(note.retryAfter()), 1);
+                    yield !postponement.isPossible() && waited(requireNonNull(note.retryAfter()), 1);
                 }
                 case AttemptOutcome.RetryNow(var cause) -> {
                     attempt++;

@@ -3,13 +3,17 @@ package dev.tidings.internal.consumer;
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.consumer.concurrency.FairQueue;
 import dev.tidings.internal.consumer.concurrency.Gates;
 import dev.tidings.internal.consumer.concurrency.Workers;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.MessageReader;
+import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.ReturnReader;
+import dev.tidings.internal.consumer.intake.StoredCopies;
 import dev.tidings.internal.consumer.pipeline.BatchRunner;
 import dev.tidings.internal.consumer.pipeline.DeliveryOrder;
+import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.monitoring.LastEmpty;
@@ -23,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,40 +47,28 @@ final class QueueConsumer {
     private boolean isStarted; // guarded by lifecycle
     private volatile CountDownLatch postponed = new CountDownLatch(0);
 
-    /**
-     * The parts that handle the messages.
-     *
-     * @param returns null without a store
-     * @param batches null if each message has a transaction of its own
-     * @param broadcast null if the instances share the queue
-     */
+    /** The parts that a message passes, in that order. */
     record Parts(
-            Gates gates,
+            Source source,
+            StoredCopies copies,
             MessageReader reader,
-            @Nullable ReturnReader returns,
-            MessageProcessor processor,
-            @Nullable BatchRunner batches,
-            @Nullable Broadcast broadcast) {}
+            FairQueue<InboundMessage> waiting,
+            QueueKind kind,
+            Gates gates,
+            BatchRunner batches,
+            MessageProcessor processor) {}
 
     QueueConsumer(QueueSubscription subscription, Broker broker, Parts parts, Environment environment) {
         this.subscription = subscription;
         this.environment = environment;
         this.parts = parts;
-        var batches = parts.batches();
         this.workers = new Workers<>(
                 subscription.queue(),
-                subscription.concurrency(),
-                message -> message.claim() != null,
-                batches == null || !batches.canShare() ? this::handleInTurn : first -> handleWithOthers(first, batches),
+                parts.waiting(),
+                parts.batches().canShare() ? this::handleWithOthers : this::handleInTurn,
                 environment);
-        this.order =
-                DeliveryOrder.of(subscription.jointHandler(), subscription.isOrdered(), workers::submit, environment);
+        this.order = parts.kind().rules().orderOf(subscription.isOrdered(), workers::submit, environment);
         this.fetching = new Fetching(subscription, broker, parts, this::receive, environment);
-    }
-
-    /** Returns the first deliveries that wait for a thread. */
-    List<InboundMessage> waiting(int atMost) {
-        return workers.peekFresh(atMost);
     }
 
     ConsumerState state() {
@@ -102,7 +93,7 @@ final class QueueConsumer {
             if (isStarted || isStopping()) return;
             isStarted = true;
             fetching.start();
-            if (parts.returns() != null) parts.returns().start(returning());
+            parts.copies().start(returning());
         } finally {
             lifecycle.unlock();
         }
@@ -154,21 +145,13 @@ final class QueueConsumer {
         }
     }
 
-    void awaitRepairs(Predicate<String> isInRepair) {
-        if (subscription.isOfSaga() && !subscription.isOnce()) fetching.waitWhile(() -> isInRepair.test(queue()));
-    }
-
-    Inlet inlet() {
-        return fetching.inlet();
-    }
-
     String queue() {
         return subscription.queue();
     }
 
     @Nullable
     String whyStandBack() {
-        return subscription.whyStandBack();
+        return parts.kind().rules().whyStandBack();
     }
 
     /** Returns whether the state has changed. */
@@ -184,8 +167,8 @@ final class QueueConsumer {
 
     /** Runs on its own thread, so that an outage of the database cannot hold up the caller. */
     private void postpone(List<InboundMessage> reserved) {
-        var postponement = parts.processor().postponement();
-        if (postponement == null || reserved.isEmpty()) return;
+        if (reserved.isEmpty()) return;
+        var postponement = new Postponement(parts.copies(), parts.kind().deduplication());
         var done = new CountDownLatch(1);
         postponed = done;
         Thread.ofVirtual().name("tidings-give-back").start(() -> {
@@ -268,17 +251,18 @@ final class QueueConsumer {
      * Handles the message in a batch with others that already wait. Messages that the batch leaves out are handled one
      * by one.
      */
-    private void handleWithOthers(InboundMessage first, BatchRunner batches) {
+    private void handleWithOthers(InboundMessage first) {
         var messages = new ArrayList<InboundMessage>();
         messages.add(first);
         try {
-            handleWithOthers(messages, batches);
+            handleTogether(messages);
         } finally {
             messages.forEach(order::left); // after an internal error, some have not ended
         }
     }
 
-    private void handleWithOthers(List<InboundMessage> messages, BatchRunner batches) {
+    private void handleTogether(List<InboundMessage> messages) {
+        var batches = parts.batches();
         var first = messages.getFirst();
         var gates = parts.gates();
         if (first.claim() == null && gates.pause().pass()) messages.addAll(workers.takeFresh(largestBatch() - 1));

@@ -22,17 +22,19 @@ import dev.tidings.internal.consumer.intake.HandlerKey;
 import dev.tidings.internal.consumer.intake.RoutePattern;
 import dev.tidings.internal.consumer.pipeline.Bookkeeper;
 import dev.tidings.internal.consumer.pipeline.Handling;
-import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.Topology;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -229,20 +231,13 @@ public final class QueueSubscription implements Subscription {
         return with(settings.batch(messages));
     }
 
-    /** Lets the messages of a queue without the inbox share transactions. */
-    public QueueSubscription batched(int messages, JointHandler handler) {
-        return with(settings.joint(messages, handler));
+    /** Marks a queue that an engine of Tidings declares. That engine supplies the kind, which may detect duplicates. */
+    public QueueSubscription own() {
+        return with(settings.own());
     }
 
-    @Nullable
-    JointHandler jointHandler() {
-        return settings.joint();
-    }
-
-    @Nullable
-    String whyStandBack() {
-        var joint = settings.joint();
-        return joint == null ? null : joint.whyStandBack();
+    public boolean isOwn() {
+        return settings.isOwn();
     }
 
     @Override
@@ -317,10 +312,6 @@ public final class QueueSubscription implements Subscription {
 
     Reach reach() {
         return reach;
-    }
-
-    public boolean isOfSaga() {
-        return queue().startsWith("saga.");
     }
 
     public boolean takesLists() {
@@ -472,6 +463,28 @@ public final class QueueSubscription implements Subscription {
     /** Returns the queue for dead letters that are not in the store. */
     String deadLetterQueue() {
         return queue + ".dlq";
+    }
+
+    /** Returns the queue, its dead letter queue and a binding for each type. */
+    Topology topology() {
+        var topology = isOrdered()
+                ? Topology.empty().orderedQueue(queue)
+                : Topology.empty().queue(queue);
+        topology = topology.queue(deadLetterQueue());
+        var handled = handledTypes();
+        for (var type : handled.types().all())
+            for (var exchange : handled.exchangesOf(type))
+                for (var key : keysOf(type)) topology = topology.bind(exchange, key, queue);
+        for (var each : patterns()) topology = topology.bind(each.exchange(), each.pattern(), queue);
+        return topology;
+    }
+
+    /** A queue of Tidings' own is exempt: the tables decide there, and the broker holds its timeouts back. */
+    Set<String> sourcesWithoutOrder(Broker broker) {
+        if (!isOrdered() || isOwn() || broker.capabilities().contains(Broker.Capability.QUEUE_ORDER)) return Set.of();
+        var sources = new TreeSet<>(topology().exchanges());
+        if (types().all().stream().anyMatch(type -> !type.isBound())) sources.add(queue);
+        return sources;
     }
 
     /** Returns the types that have a handler here. */

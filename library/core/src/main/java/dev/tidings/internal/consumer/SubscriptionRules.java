@@ -29,7 +29,7 @@ record SubscriptionRules(String queue, DeclaredHandlers handlers, ConsumerSettin
 
     private void requireCompatible() {
         var batched = settings.batch() == 0 ? "a handler that takes a list" : "batched";
-        if (batch > 1 && !settings.once() && settings.joint() == null)
+        if (batch > 1 && !settings.once() && !settings.isOwn())
             throw invalid(batched + " and atLeastOnce exclude each other, because a batch that is tried again needs the"
                     + " inbox. Remove one.");
         if (settings.ordering() != Ordering.NONE && !settings.once())

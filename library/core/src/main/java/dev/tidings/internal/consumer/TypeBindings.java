@@ -59,10 +59,9 @@ record TypeBindings(MessageTypes known, Map<Class<?>, List<String>> chosen, Cons
         return declared.hasWildcard() ? and(Map.of(type.javaClass(), fitting)) : this;
     }
 
-    /** A class may extend a concrete event only to reuse its fields. A saga has neither of the advised settings. */
+    /** A class may extend a concrete event only to reuse its fields. */
     void warnOfUnasked(MessageType subtype, Class<?> parent, String queue) {
-        if (Modifier.isAbstract(parent.getModifiers()) || chosen.containsKey(parent) || queue.startsWith("saga."))
-            return;
+        if (Modifier.isAbstract(parent.getModifiers()) || chosen.containsKey(parent)) return;
         log.warn(
                 "handler also gets a subclass, queue={} parent={} type={}; it skips only the messages that it has caused."
                         + " To get all or none, add a handler for the subclass to this queue, which may be empty. Or, before"

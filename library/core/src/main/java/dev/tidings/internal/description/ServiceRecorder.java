@@ -28,22 +28,25 @@ public final class ServiceRecorder implements Chore {
     private final ServiceDescription description;
     private final PublishedTypes published;
     private final Environment environment;
-    private Predicate<String> isSettled = queue -> true;
+    private final Predicate<String> isSettled;
     private int recordedTypes;
     private boolean isFailing;
     private long dueAt;
     private boolean hasWarned;
 
+    /** @param isSettled false for a queue whose bindings are left out, because a recorded binding counts as bound */
     public ServiceRecorder(
             ServiceRecords records,
             URI source,
             ServiceDescription description,
             PublishedTypes published,
+            Predicate<String> isSettled,
             Environment environment) {
         this.records = records;
         this.source = source;
         this.description = description;
         this.published = published;
+        this.isSettled = isSettled;
         this.environment = environment;
     }
 
@@ -55,11 +58,6 @@ public final class ServiceRecorder implements Chore {
     public void start(boolean isDatabaseUp) {
         if (isDatabaseUp) record();
         dueAt = environment.nanoTime() + (isDatabaseUp && !isFailing ? RENEWAL.toNanos() : 0);
-    }
-
-    /** Leaves out the bindings of the other queues, because a recorded binding counts as bound. Call it before the start. */
-    public void recordOnly(Predicate<String> settledQueues) {
-        isSettled = settledQueues;
     }
 
     private List<ServiceRecords.Queue> settledQueues() {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +27,9 @@ public final class Sampler implements Chore {
     private static final Logger log = LoggerFactory.getLogger(Sampler.class);
 
     private static final Duration EVERY = Duration.ofSeconds(10);
+
+    /** A little more than the store allows its query. */
+    private static final Duration PATIENCE = Duration.ofSeconds(6);
 
     private final Listeners listeners;
     private final Sources sources;
@@ -43,7 +47,7 @@ public final class Sampler implements Chore {
             Supplier<List<ConsumerState>> consumers,
             HandlerWatch watch,
             Supplier<@Nullable Integer> lanes,
-            Supplier<List<Trouble>> troubles,
+            Function<Duration, List<Trouble>> troubles,
             Supplier<Set<String>> formerQueues) {}
 
     public Sampler(Listeners listeners, Sources sources, Environment environment) {
@@ -78,7 +82,7 @@ public final class Sampler implements Chore {
 
     @Override
     public Duration run() {
-        var troubles = sources.troubles().get();
+        var troubles = sources.troubles().apply(PATIENCE);
         listeners.sampled(new Look(
                 sources.broker().status(),
                 queues(),

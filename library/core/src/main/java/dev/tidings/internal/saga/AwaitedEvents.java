@@ -5,7 +5,6 @@ import dev.tidings.Message;
 import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.PublishOptions;
-import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.consumer.Subtypes;
@@ -68,17 +67,17 @@ final class AwaitedEvents {
     }
 
     /** A dead letter blocks no later event, because a timeout would not wait for it. */
-    Subscription subscription() {
+    SagaQueue queue() {
         var subscription = QueueSubscription.of(SagaQueues.events(name))
+                .own()
                 .ordered(Ordering.SKIP)
-                .batched(1, turns)
                 .keptBy(Spread.class, (message, incoming, tx) -> spread((Spread) message.data(), message, tx))
                 .keptBy(TimeIsUp.class, (message, incoming, tx) -> passOn((TimeIsUp) message.data(), tx));
         subscription = subscription.keptBy(
                 events.all().stream().map(MessageType::javaClass).toList(), this::keep);
-        return events.all().stream().anyMatch(MessageType::isEventClass)
-                ? subscription.toleratingBare(Place.header(BinaryHeaders.TYPE_ID))
-                : subscription;
+        if (events.all().stream().anyMatch(MessageType::isEventClass))
+            subscription = subscription.toleratingBare(Place.header(BinaryHeaders.TYPE_ID));
+        return new SagaQueue(subscription, turns);
     }
 
     /** Restores one event that was set aside for a version of this instance. Returns false if none is behind. */

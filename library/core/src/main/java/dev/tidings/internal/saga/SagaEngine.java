@@ -1,8 +1,13 @@
 package dev.tidings.internal.saga;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.intake.Deduplication;
+import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.consumer.pipeline.OtherVersionException;
+import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.retention.Horizon;
@@ -22,10 +27,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,13 +53,15 @@ public final class SagaEngine {
     private final VersionWaits.Parts waits;
     private final SagaTimers timers;
     private final TimeOrderedIds ids;
-    private final boolean mayShare;
+    private final Map<String, SagaQueue> queues = new LinkedHashMap<>();
+    private final Parts parts;
 
     /**
      * The parts that sagas use.
      *
      * @param source of this application's messages
      * @param instances how many run on this store
+     * @param isInRepair whether a queue may still have repaired messages to handle
      */
     public record Parts(
             SagaStore store,
@@ -65,11 +75,13 @@ public final class SagaEngine {
             URI source,
             HandlerWatch watch,
             IntSupplier instances,
+            InboxMemory memory,
+            Predicate<String> isInRepair,
             Environment environment) {}
 
     private SagaEngine(Collection<Saga<?>> definitions, Parts parts) {
         this.store = parts.store();
-        this.mayShare = !parts.unitOfWork().interception().surroundsHandlers();
+        this.parts = parts;
         this.clock = new SagaClock(parts.environment());
         this.ids =
                 new TimeOrderedIds(parts.environment()::now, parts.environment().random());
@@ -98,6 +110,10 @@ public final class SagaEngine {
                 : new WaitUpkeep(
                         waits.store(), waiting, events, parts.unitOfWork().bookkeeping(), parts.environment());
         this.timers = new SagaTimers(sagas, clock, contexts, upkeep, parts);
+        boolean mayShare = !parts.unitOfWork().interception().surroundsHandlers();
+        for (var versions : sagas.values())
+            for (var queue : versions.queues(mayShare, waits))
+                queues.put(queue.subscription().queue(), queue);
     }
 
     /** @throws ConfigurationException if a definition is invalid; the message names the remedy */
@@ -117,9 +133,16 @@ public final class SagaEngine {
 
     /** Returns the subscriptions for start events, awaited events and replies. */
     public List<Subscription> subscriptions() {
-        return sagas.values().stream()
-                .flatMap(versions -> versions.subscriptions(mayShare, waits).stream())
-                .toList();
+        return queues.values().stream().map(SagaQueue::subscription).toList();
+    }
+
+    /** Returns the kind of one of these queues. */
+    public QueueKind kindOf(String name, Deduplication usual) {
+        var queue = requireNonNull(queues.get(name));
+        boolean keepsReceipts =
+                !queue.subscription().isOnce() && parts.unitOfWork().hasStableIds();
+        return new QueueKind(
+                keepsReceipts ? new Receipts(name, usual, parts.memory(), parts.isInRepair()) : usual, queue.rules());
     }
 
     /**

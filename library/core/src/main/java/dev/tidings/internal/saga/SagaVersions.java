@@ -9,6 +9,7 @@ import dev.tidings.Transaction;
 import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
 import dev.tidings.internal.consumer.pipeline.NothingToUndo;
+import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.publish.StableIds;
 import dev.tidings.internal.publish.TimeOrderedIds;
@@ -80,14 +81,15 @@ final class SagaVersions {
     }
 
     /**
-     * Returns the subscriptions. Starts and replies need no inbox, because the state of a saga detects duplicates.
+     * Returns the queues. Starts and replies need no inbox, because the state of a saga detects duplicates.
      *
      * @param mayShare false if interceptors or a context surround each transaction
      */
-    List<Subscription> subscriptions(boolean mayShare, VersionWaits.Parts waits) {
-        var all = new ArrayList<Subscription>();
-        all.add(fittedTo(waits.types(), starts(newest(), mayShare)));
-        awaited(waits).ifPresent(events -> all.add(events.subscription()));
+    List<SagaQueue> queues(boolean mayShare, VersionWaits.Parts waits) {
+        var all = new ArrayList<SagaQueue>();
+        var starts = starts(newest(), mayShare);
+        all.add(new SagaQueue(fittedTo(waits.types(), starts.subscription()), starts.rules()));
+        awaited(waits).ifPresent(events -> all.add(events.queue()));
         for (var process : versions.values()) all.add(replies(process, mayShare));
         return all;
     }
@@ -114,24 +116,27 @@ final class SagaVersions {
                 : starts;
     }
 
-    private <S extends Record> Subscription starts(SagaProcess<S> newest, boolean mayShare) {
+    private <S extends Record> SagaQueue starts(SagaProcess<S> newest, boolean mayShare) {
         return starts(newest, newest.saga().start(), mayShare);
     }
 
-    private <E, S extends Record> Subscription starts(
+    private <E, S extends Record> SagaQueue starts(
             SagaProcess<S> newest, SagaDefinition.Start<E, S> start, boolean mayShare) {
         Function<Executor, MessageHandler<E>> begin =
                 logging -> (message, tx) -> begin(newest, start, message, tx, logging);
         var subscription = QueueSubscription.of(SagaQueues.starts(name))
+                .own()
                 .atLeastOnce()
                 .on(start.event(), begin.apply(Runnable::run));
-        return mayShare ? batched(subscription, newest, new StartBatch<>(start, begin)) : subscription;
+        return queueOf(subscription, newest, mayShare, new StartBatch<>(start, begin));
     }
 
     /** A local step is a handler of the application. It may be slow, or lock rows, so it keeps its own transaction. */
-    private static Subscription batched(QueueSubscription subscription, SagaProcess<?> process, JointHandler handler) {
-        if (process.saga().steps().leaves().anyMatch(Node.LocalStep.class::isInstance)) return subscription;
-        return subscription.concurrency(BATCHES_AT_ONCE).batched(BATCH, handler);
+    private static SagaQueue queueOf(
+            Subscription subscription, SagaProcess<?> process, boolean mayShare, JointHandler handler) {
+        return !mayShare || process.saga().steps().leaves().anyMatch(Node.LocalStep.class::isInstance)
+                ? new SagaQueue(subscription, QueueKind.Rules.USUAL)
+                : new SagaQueue(subscription.concurrency(BATCHES_AT_ONCE).batched(BATCH), handler);
     }
 
     private <E, S extends Record> void begin(
@@ -155,15 +160,15 @@ final class SagaVersions {
         logging.execute(() -> log.info("{} {} began with {}", newest.saga(), id, message));
     }
 
-    private Subscription replies(SagaProcess<?> process, boolean mayShare) {
+    private SagaQueue replies(SagaProcess<?> process, boolean mayShare) {
         Set<Class<?>> replies = new HashSet<>(Set.of(SagaTimeout.class, NothingToUndo.class));
         replies.addAll(process.replies());
         var subscription =
-                QueueSubscription.of(SagaQueues.replies(process.saga())).atLeastOnce();
+                QueueSubscription.of(SagaQueues.replies(process.saga())).own().atLeastOnce();
         if (!process.saga().awaited().isEmpty())
             replies.addAll(Set.of(WaitSignal.Look.class, WaitSignal.TimeIsUp.class));
         var handler = new SagaReplies(process, store, contexts);
         for (var reply : replies) subscription = subscription.on(reply, handler);
-        return mayShare ? batched(subscription, process, new ReplyBatch(store, handler::replied)) : subscription;
+        return queueOf(subscription, process, mayShare, new ReplyBatch(store, handler::replied));
     }
 }

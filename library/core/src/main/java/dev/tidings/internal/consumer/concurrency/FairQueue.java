@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * use a quarter of the places while fresh items arrive, and three quarters otherwise. Messages that fail again and
  * again therefore leave processors and database to the others.
  */
-final class FairQueue<T> {
+public final class FairQueue<T> {
 
     /** After this time without a fresh item, returned items get more places. */
     private static final long QUIET_NANOS = Duration.ofSeconds(1).toNanos();
@@ -33,11 +33,15 @@ final class FairQueue<T> {
     private volatile boolean returnedIsNext; // a race may cost a turn, but never an item
 
     /** @param places how many items may be polled and not yet {@linkplain #ended ended} */
-    FairQueue(Predicate<T> isReturned, int places, LongSupplier nanoTime) {
+    public FairQueue(Predicate<T> isReturned, int places, LongSupplier nanoTime) {
         this.isReturned = isReturned;
         this.places = places;
         this.nanoTime = nanoTime;
         this.lastFresh = nanoTime.getAsLong() - QUIET_NANOS;
+    }
+
+    int places() {
+        return places;
     }
 
     void add(T item) {
@@ -102,7 +106,7 @@ final class FairQueue<T> {
     }
 
     /** Returns the first fresh items without taking them. */
-    List<T> peekFresh(int atMost) {
+    public List<T> peekFresh(int atMost) {
         var first = new ArrayList<T>();
         for (var items = fresh.iterator(); first.size() < atMost && items.hasNext(); ) first.add(items.next());
         return first;

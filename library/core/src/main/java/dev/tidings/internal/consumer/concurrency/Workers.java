@@ -13,13 +13,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the items of a {@link FairQueue} on up to {@code limit} virtual threads.
+ * Handles the items of a {@link FairQueue} on one virtual thread for each of its places, at most.
  *
  * <p>A thread that takes an item starts another thread if more items wait, and ends when none is left. Quick work
  * therefore needs few threads, and an item that blocks does not hold up others. The queue has no bound here; the
@@ -48,29 +47,21 @@ public final class Workers<T> {
         private volatile @Nullable T item;
     }
 
-    /** @param isReturned whether an item has come back for a retry, see {@link FairQueue} */
-    public Workers(String name, int limit, Predicate<T> isReturned, Consumer<T> work, Environment environment) {
+    public Workers(String name, FairQueue<T> waiting, Consumer<T> work, Environment environment) {
         this(
                 name,
-                limit,
-                isReturned,
+                waiting,
                 work,
                 environment,
                 Thread.ofVirtual().name(name + "-", 0).factory());
     }
 
-    Workers(
-            String name,
-            int limit,
-            Predicate<T> isReturned,
-            Consumer<T> work,
-            Environment environment,
-            ThreadFactory threads) {
+    Workers(String name, FairQueue<T> waiting, Consumer<T> work, Environment environment, ThreadFactory threads) {
         this.name = name;
         this.environment = environment;
-        this.limit = limit;
+        this.limit = waiting.places();
         this.work = work;
-        this.waiting = new FairQueue<>(isReturned, limit, environment::nanoTime);
+        this.waiting = waiting;
         this.threads = threads;
     }
 
@@ -87,11 +78,6 @@ public final class Workers<T> {
     /** Takes up to {@code atMost} waiting fresh items, for a batch. */
     public List<T> takeFresh(int atMost) {
         return waiting.takeFresh(atMost);
-    }
-
-    /** Returns the first waiting fresh items. Other threads may take them at any time. */
-    public List<T> peekFresh(int atMost) {
-        return waiting.peekFresh(atMost);
     }
 
     /** Takes all waiting items that have come back for a retry. */

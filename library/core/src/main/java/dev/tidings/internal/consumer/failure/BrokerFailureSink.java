@@ -13,17 +13,9 @@ import org.slf4j.LoggerFactory;
  * Parks messages in the queue {@code <queue>.dlq}: all without a store, otherwise only those that the store cannot
  * hold.
  */
-public final class BrokerFailureSink implements FailureSink {
+public record BrokerFailureSink(DeadLetterQueue queue, Environment environment) implements FailureSink {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
-    private final DeadLetterQueue queue;
-    private final Environment environment;
-
-    public BrokerFailureSink(DeadLetterQueue queue, Environment environment) {
-        this.queue = queue;
-        this.environment = environment;
-    }
 
     @Override
     public void store(InboundMessage message, Failure failure) {

@@ -18,8 +18,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks whether the broker and the database of Tidings work, without any handler. Thread-safe. */
-public final class OwnParts {
+/**
+ * Asks whether the broker and the database of Tidings work, without any handler. Thread-safe.
+ *
+ * @param inbox null without a store
+ * @param calls with the timeout {@link #ANSWERS_WITHIN}
+ */
+public record OwnParts(Broker broker, @Nullable Inbox inbox, HandlerCalls calls, Environment environment) {
 
     /** The timeout for the check of the database. */
     public static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
@@ -28,22 +33,6 @@ public final class OwnParts {
 
     private static final String CHECK = "tidings-check";
     private static final URI SOURCE = URI.create("urn:tidings:check");
-
-    private final Broker broker;
-    private final @Nullable Inbox inbox;
-    private final HandlerCalls calls;
-    private final Environment environment;
-
-    /**
-     * @param inbox null without a store
-     * @param calls with the timeout {@link #ANSWERS_WITHIN}
-     */
-    public OwnParts(Broker broker, @Nullable Inbox inbox, HandlerCalls calls, Environment environment) {
-        this.broker = broker;
-        this.inbox = inbox;
-        this.calls = calls;
-        this.environment = environment;
-    }
 
     boolean isBrokerConnected() {
         return broker.status() instanceof BrokerStatus.Connected;

@@ -10,19 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Stores a failed message in a sink, and tries again until its copy is safe. Thread-safe. */
-public final class RetryingSink {
+public record RetryingSink(FailureSink sink, Stopping stopping, Listeners listeners) {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
-    private final FailureSink sink;
-    private final Stopping stopping;
-    private final Listeners listeners;
-
-    public RetryingSink(FailureSink sink, Stopping stopping, Listeners listeners) {
-        this.sink = sink;
-        this.stopping = stopping;
-        this.listeners = listeners;
-    }
 
     /**
      * Returns when the copy is safe or another instance has the message. Gives the message back if the consumer stops.

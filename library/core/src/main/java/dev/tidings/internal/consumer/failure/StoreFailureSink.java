@@ -11,26 +11,16 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores failed messages in the database. Messages that the database cannot hold go to the broker. */
-public final class StoreFailureSink implements FailureSink {
+/**
+ * Stores failed messages in the database. Messages that the database cannot hold go to the broker.
+ *
+ * @param beyond for messages that the database can never hold
+ * @param blocking whether a stored message holds up later ones of its subject
+ */
+public record StoreFailureSink(UnhandledMessages messages, ReturnReader reader, FailureSink beyond, boolean blocking)
+        implements FailureSink {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
-    private final UnhandledMessages messages;
-    private final ReturnReader reader;
-    private final FailureSink beyond;
-    private final boolean blocking;
-
-    /**
-     * @param beyond for messages that the database can never hold
-     * @param blocking whether a stored message holds up later ones of its subject
-     */
-    public StoreFailureSink(UnhandledMessages messages, ReturnReader reader, FailureSink beyond, boolean blocking) {
-        this.messages = messages;
-        this.reader = reader;
-        this.beyond = beyond;
-        this.blocking = blocking;
-    }
 
     @Override
     public void store(InboundMessage message, Failure failure) throws Exception {

@@ -1,9 +1,16 @@
 package dev.tidings.internal.consumer.intake;
 
-import dev.tidings.spi.store.Claimed;
+import dev.tidings.Message;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.store.Failure;
+import java.util.function.Supplier;
 
-/** The decision of the {@link IdempotentReceiver} whether a handler runs. */
+/** The decision of the {@link Deduplication} whether a handler runs. */
 public sealed interface Admission {
+
+    Admission HANDLE = new Handle();
+    Admission DUPLICATE = new Duplicate();
+    Admission SKIP = new Skip();
 
     /** The handler runs. */
     record Handle() implements Admission {}
@@ -17,13 +24,25 @@ public sealed interface Admission {
     /**
      * An earlier attempt may have ended with its process. The store has the message now and counts its attempts; the
      * handler runs for the stored message.
+     *
+     * @param adoption makes this instance the holder of the claim, and returns the stored message
      */
-    record Stored(Claimed claim) implements Admission {}
+    record Stored(Supplier<InboundMessage> adoption) implements Admission {}
 
     /**
      * No handler runs: the inbox no longer knows whether the message took effect.
      *
      * @param reason a code for the dead letter
      */
-    record Refuse(String reason, String detail) implements Admission {}
+    record Refuse(String reason, String detail) implements Admission {
+
+        static Refuse tooOld(Message<?> message) {
+            return new Refuse(
+                    "too-old-to-deduplicate", "its time " + message.time() + " is older than the inbox remembers");
+        }
+
+        public Failure asFailure(int attempts) {
+            return new Failure(attempts, reason, LogText.of(detail), null, null, null);
+        }
+    }
 }

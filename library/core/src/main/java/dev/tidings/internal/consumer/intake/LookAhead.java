@@ -2,7 +2,6 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.Correlation;
 import dev.tidings.internal.publish.TimeOrderedIds;
-import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * from the transport, because only their own thread may decode them. An answer counts only if the decoded message has
  * that key, if the answer is young, and if this instance has not handled a copy since. Thread-safe.
  */
-public final class LookAhead implements SharedInboxQuery.Followers {
+final class LookAhead implements SharedInboxQuery.Followers {
 
     /** Within this time, a copy may take effect in another instance, and the handler still runs and rolls back. */
     static final Duration LONGEST_AGE = Duration.ofMillis(100);
@@ -28,22 +27,16 @@ public final class LookAhead implements SharedInboxQuery.Followers {
     private static final int SLOTS = 1_024;
 
     private final String queue;
-    private final IdempotentReceiver.Memory memory;
+    private final InboxMemory memory;
     private final IntFunction<List<InboundMessage>> waiting;
-    private final Environment environment;
     /** Counts the ended turns by the hash of their id. A collision costs a query. */
     private final AtomicIntegerArray turns = new AtomicIntegerArray(SLOTS);
 
     /** @param waiting returns the first waiting deliveries, up to a number */
-    public LookAhead(
-            String queue,
-            IdempotentReceiver.Memory memory,
-            IntFunction<List<InboundMessage>> waiting,
-            Environment environment) {
+    LookAhead(String queue, InboxMemory memory, IntFunction<List<InboundMessage>> waiting) {
         this.queue = queue;
         this.memory = memory;
         this.waiting = waiting;
-        this.environment = environment;
     }
 
     /** The question about a delivery, with the time and the ended turns from before its query. */
@@ -51,7 +44,7 @@ public final class LookAhead implements SharedInboxQuery.Followers {
 
     @Override
     public void addTo(List<SharedInboxQuery.Asked> query, int most) {
-        long now = environment.nanoTime();
+        long now = memory.environment().nanoTime();
         for (var inbound : waiting.apply(most)) {
             if (query.size() >= most) return;
             var key = inbound.early() != null || inbound.redelivered() ? null : keyOf(inbound);
@@ -72,19 +65,19 @@ public final class LookAhead implements SharedInboxQuery.Followers {
         var time = born == null ? properties.timestamp() : born;
         if (time == null || !time.isAfter(Instant.EPOCH) || time.getEpochSecond() > Integer.MAX_VALUE * 2L) return null;
         try {
-            return new InboxKey(memory.consumerOf(queue, properties.type()), new URI(source), id, time);
+            return new InboxKey(memory.inbox().consumerOf(queue, properties.type()), new URI(source), id, time);
         } catch (URISyntaxException e) {
             return null;
         }
     }
 
     /** Returns whether an earlier query has found the message new. Call it in the message's turn. */
-    boolean isUnseen(InboundMessage inbound, InboxKey key, SharedInboxQuery looks) throws InterruptedException {
+    boolean isUnseen(InboundMessage inbound, InboxKey key) throws InterruptedException {
         var early = inbound.early();
         if (early == null || !covers(early.asked().key(), key)) return false;
-        return looks.answerOf(early.asked()) == DeduplicationResult.UNSEEN
+        return memory.looks().answerOf(early.asked()) == DeduplicationResult.UNSEEN
                 && turns.get(slotOf(key.id())) == early.turns()
-                && environment.nanoTime() - early.at() <= LONGEST_AGE.toNanos();
+                && memory.environment().nanoTime() - early.at() <= LONGEST_AGE.toNanos();
     }
 
     /** A timestamp is cut to seconds. An earlier time is forgotten sooner, so its answer also holds for the later one. */

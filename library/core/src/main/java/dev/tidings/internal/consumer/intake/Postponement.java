@@ -1,15 +1,10 @@
 package dev.tidings.internal.consumer.intake;
 
-import static dev.tidings.internal.consumer.intake.IdempotentReceiver.fromStore;
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.internal.text.LogText;
-import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Failure;
-import dev.tidings.spi.store.Inbox;
-import dev.tidings.spi.store.UnhandledMessages;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Moves deliveries that no handler can take now to the store. They are due at once there, and come back like retries.
  * A return to the broker would count towards its delivery limit. Thread-safe.
  */
-public final class Postponement {
+public record Postponement(StoredCopies copies, Deduplication deduplication) {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
@@ -28,18 +23,9 @@ public final class Postponement {
     private static final String DETAIL =
             "its subscription was paused or stopping, or its circuit breaker was open; this is not an attempt";
 
-    private final boolean blocking;
-    private final IdempotentReceiver.@Nullable Memory memory;
-    private final UnhandledMessages messages;
-
-    /**
-     * @param blocking whether a stored message holds up later ones of its subject
-     * @param memory null if messages are handled at least once
-     */
-    public Postponement(boolean blocking, IdempotentReceiver.@Nullable Memory memory, UnhandledMessages messages) {
-        this.blocking = blocking;
-        this.memory = memory;
-        this.messages = messages;
+    /** Returns false without a store, and if the store would lose the order. Call nothing else then. */
+    public boolean isPossible() {
+        return copies.canPostpone();
     }
 
     /**
@@ -54,21 +40,13 @@ public final class Postponement {
         var content = inbound.content();
         var message = content.message();
         if (message == null) throw thrown(requireNonNull(content.failure()));
-        return switch (lookUp(inbound, message)) {
+        var known = deduplication.lookUp(message);
+        return switch (known) {
             case SEEN -> null;
-            case WAITING ->
-                fromStore(() -> messages.freeIdFor(inbound.unhandled(blocking))) ? move(inbound, attempts) : null;
-            case FORGOTTEN -> {
-                var refusal = IdempotentReceiver.tooOld(message); // nothing checks the age of a stored message
-                yield new Failure(attempts + 1, refusal.reason(), LogText.of(refusal.detail()), null, null, null);
-            }
-            case BLOCKED -> {
-                if (!fromStore(() -> messages.waitBehind(inbound.unhandled(blocking)))) store(inbound, attempts);
-                yield null;
-            }
-            case UNSEEN -> {
-                store(inbound, attempts);
-                yield null;
+            case FORGOTTEN -> Admission.Refuse.tooOld(message).asFailure(attempts + 1); // nothing checks it later
+            case WAITING, BLOCKED, UNSEEN -> {
+                var note = new Failure(attempts, REASON, DETAIL, null, null, Duration.ZERO);
+                yield copies.postpone(inbound, known, note) ? null : move(inbound, attempts);
             }
         };
     }
@@ -102,21 +80,6 @@ public final class Postponement {
     public static Failure outOfTurn(int attempts, int deaths, Duration delay) {
         var detail = "another tick was running; this is not an attempt";
         return new Failure(attempts, deaths, REASON, detail, null, null, delay, false);
-    }
-
-    private DeduplicationResult lookUp(InboundMessage inbound, Message<?> message) throws InterruptedException {
-        var known = memory;
-        if (known == null) return DeduplicationResult.UNSEEN;
-        var key = known.keyOf(inbound.incoming().queue(), message);
-        return fromStore(() -> known.looks().look(new Inbox.Sought(key, blocking ? message.subject() : null)));
-    }
-
-    private void store(InboundMessage inbound, int attempts) throws InterruptedException {
-        fromStore(() -> {
-            messages.store(
-                    inbound.unhandled(blocking), new Failure(attempts, REASON, DETAIL, null, null, Duration.ZERO));
-            return inbound;
-        });
     }
 
     private static Exception thrown(Throwable failure) {

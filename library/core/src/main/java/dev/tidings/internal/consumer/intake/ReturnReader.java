@@ -116,13 +116,13 @@ public final class ReturnReader {
         List<InboundMessage> takeWaiting();
     }
 
-    public void start(Receiver receiver) {
+    void start(Receiver receiver) {
         this.receiver = receiver;
         task.start();
     }
 
     /** Returns whether the circuit breaker is half open, and the last look found no message to test it with. */
-    public boolean lacksProbe() {
+    boolean lacksProbe() {
         return lacksProbe;
     }
 
@@ -149,7 +149,7 @@ public final class ReturnReader {
     }
 
     /** Takes over a claim that this instance made. */
-    public InboundMessage adopt(Claimed claim) {
+    InboundMessage adopt(Claimed claim) {
         var message = new InboundMessage.FromStore(claim, this, messages);
         giveTurnBack(held.put(claim.id(), claim));
         return message;

@@ -30,30 +30,18 @@ import org.slf4j.LoggerFactory;
  * Handles a command once for each step of a saga, and sends the answer to the saga. A repeated command gets the stored
  * answer. A command that arrives after its compensation is ignored. Outside a saga, it replies to the requester,
  * and stores no answer. Thread-safe.
+ *
+ * @param requester gives null if no requester gets a reply
  */
-final class AnswerCommand<C, R> implements MessageHandler<C> {
+record AnswerCommand<C, R>(
+        CommandHandler<? super C, ? extends R> handler,
+        MessageTypes replies,
+        Answers answers,
+        MessageFormat format,
+        Function<Message<?>, @Nullable ReplyAddress> requester)
+        implements MessageHandler<C> {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
-    private final CommandHandler<? super C, ? extends R> handler;
-    private final MessageTypes replies;
-    private final Answers answers;
-    private final MessageFormat format;
-    private final Function<Message<?>, @Nullable ReplyAddress> requester;
-
-    /** @param requester gives null if no requester gets a reply */
-    AnswerCommand(
-            CommandHandler<? super C, ? extends R> handler,
-            MessageTypes replies,
-            Answers answers,
-            MessageFormat format,
-            Function<Message<?>, @Nullable ReplyAddress> requester) {
-        this.requester = requester;
-        this.handler = handler;
-        this.replies = replies;
-        this.answers = answers;
-        this.format = format;
-    }
 
     @Override
     public void on(Message<C> message, Transaction tx) throws Exception {

@@ -1,9 +1,10 @@
 package dev.tidings.internal.consumer.pipeline;
 
+import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.spi.monitoring.EndedAttempt;
-import dev.tidings.spi.store.Claimed;
 import dev.tidings.spi.store.Failure;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of an {@link Attempt}. */
@@ -22,7 +23,7 @@ public sealed interface AttemptOutcome {
     }
 
     /** The store has the message now, and this consumer a claim on it. The attempt follows from there. */
-    record Stored(Claimed claim) implements AttemptOutcome {}
+    record Stored(Supplier<InboundMessage> adoption) implements AttemptOutcome {}
 
     /**
      * The broker or the database did not answer, or two transactions conflicted. The same attempt follows after the

@@ -3,21 +3,11 @@ package dev.tidings.internal.consumer.pipeline;
 import dev.tidings.internal.consumer.concurrency.SubjectOrder;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.transaction.TransactionOrder;
-import dev.tidings.spi.Environment;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when the deliveries of a consumer reach its handlers. Each kind of order has one. Thread-safe. */
 public sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.BySubject, EarlierFirst {
-
-    static DeliveryOrder of(
-            @Nullable JointHandler joint,
-            boolean isOrdered,
-            Consumer<InboundMessage> workers,
-            Environment environment) {
-        if (joint != null) return new EarlierFirst(joint, isOrdered, workers, environment);
-        return isOrdered ? new BySubject(workers) : new Any(workers);
-    }
 
     /** Passes a delivery to the workers, at once or later. */
     void submit(InboundMessage delivery);
@@ -43,7 +33,7 @@ public sealed interface DeliveryOrder permits DeliveryOrder.Any, DeliveryOrder.B
     final class BySubject implements DeliveryOrder {
         private final SubjectOrder<InboundMessage> lines;
 
-        private BySubject(Consumer<InboundMessage> workers) {
+        BySubject(Consumer<InboundMessage> workers) {
             this.lines = new SubjectOrder<>(BySubject::lineOf, InboundMessage::open, workers);
         }
 

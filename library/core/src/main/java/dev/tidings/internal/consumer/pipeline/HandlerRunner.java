@@ -8,16 +8,15 @@ import dev.tidings.MessageInterceptor.Preparation;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.consumer.intake.Admission;
 import dev.tidings.internal.consumer.intake.Content;
-import dev.tidings.internal.consumer.intake.IdempotentReceiver;
-import dev.tidings.internal.consumer.intake.IdempotentReceiver.HandledMeanwhileException;
+import dev.tidings.internal.consumer.intake.Deduplication.HandledMeanwhileException;
 import dev.tidings.internal.consumer.intake.Postponement;
+import dev.tidings.internal.consumer.intake.StoredCopies;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.recurring.TickTurns;
 import dev.tidings.internal.recurring.TickTurns.Turn;
-import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
@@ -25,7 +24,6 @@ import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
-import dev.tidings.spi.store.Failure;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,35 +31,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the handler of a message in a transaction, unless the message took effect before. Thread-safe. */
-public final class HandlerRunner {
+public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies copies, TickTurns ticks) {
 
     private static final AttemptOutcome DUPLICATE = new AttemptOutcome.Done(Result.DUPLICATE);
     private static final AttemptOutcome SKIPPED = new AttemptOutcome.Done(Result.SKIPPED);
-
-    private final String queue;
-    private final MessageTracing tracing;
-    private final IdempotentReceiver receiver;
-    private final Handlers handlers;
-    private final HandlerCalls calls;
-    private final TickTurns ticks;
-    private final @Nullable JointHandler joint;
-
-    public HandlerRunner(String queue, BatchRunner.Parts parts, TickTurns ticks, @Nullable JointHandler joint) {
-        this.queue = queue;
-        this.tracing = parts.tracing();
-        this.receiver = parts.receiver();
-        this.handlers = parts.handlers();
-        this.calls = parts.calls();
-        this.ticks = ticks;
-        this.joint = joint;
-    }
 
     /** @throws Exception if the message cannot be read, its handler fails, or broker or database do not answer */
     public AttemptOutcome run(Attempt attempt) throws Exception {
         var content = attempt.message().contentForAttempt();
         var message = content.message();
         if (message == null) throw thrown(requireNonNull(content.failure()));
-        return LogContext.around(message, () -> receiver.inTurn(message, () -> run(attempt, message, content)));
+        return LogContext.around(
+                message, () -> parts.deduplication().inTurn(message, () -> run(attempt, message, content)));
     }
 
     private AttemptOutcome run(Attempt attempt, Message<?> message, Content content) throws Exception {
@@ -70,27 +51,29 @@ public final class HandlerRunner {
                 var bound = handlerOf(attempt, message, content.failure());
                 try (var turn = turnOf(attempt, message)) {
                     if (turn == null) yield outOfTurn(attempt, message);
-                    yield calls.run(
-                            message,
-                            bound.settings(),
-                            call -> turn.during(
-                                    () -> trace(attempt, message, () -> handle(attempt, content, bound, call, turn))));
+                    yield parts.calls()
+                            .run(
+                                    message,
+                                    bound.settings(),
+                                    call -> turn.during(() -> trace(
+                                            attempt, message, () -> handle(attempt, content, bound, call, turn))));
                 }
             }
             case Admission.Duplicate() -> answerAgain(attempt, message, content);
             case Admission.Skip() -> SKIPPED;
-            case Admission.Stored(var claim) -> new AttemptOutcome.Stored(claim);
-            case Admission.Refuse(var reason, var detail) ->
-                new AttemptOutcome.Failed(new Failure(attempt.number(), reason, LogText.of(detail), null, null, null));
+            case Admission.Stored(var adoption) -> new AttemptOutcome.Stored(adoption);
+            case Admission.Refuse refusal -> new AttemptOutcome.Failed(refusal.asFailure(attempt.number()));
         };
     }
 
-    /** Returns null if the message is a tick that must wait for another. A tick that starts a saga waits for none. */
+    /** Returns null if the message is a tick that must wait for another. */
     private @Nullable Turn turnOf(Attempt attempt, Message<?> message) throws Exception {
-        if (joint != null || !TickTurns.mustRunAlone(message)) return Turn.FREE;
+        if (!rules.keepsTicksApart() || !TickTurns.mustRunAlone(message)) return Turn.FREE;
         try {
             return ticks.take(
-                    receiver.firstQueueOf(message), message, attempt.message().claim() == null);
+                    parts.deduplication().firstNameOf(parts.queue(), message),
+                    message,
+                    attempt.message().claim() == null);
         } catch (Exception e) {
             throw NotBegunException.of(e);
         }
@@ -98,39 +81,39 @@ public final class HandlerRunner {
 
     private AttemptOutcome outOfTurn(Attempt attempt, Message<?> tick) {
         return new AttemptOutcome.OutOfTurn(
-                Postponement.outOfTurn(attempt.number() - 1, attempt.deaths(), ticks.delayOf(queue, tick)));
+                Postponement.outOfTurn(attempt.number() - 1, attempt.deaths(), ticks.delayOf(parts.queue(), tick)));
     }
 
-    /** A restored saga has lost the first answer, and would undo finished work without it. */
+    /** A restored sender of a command has lost the first answer, and would undo finished work without it. */
     private AttemptOutcome answerAgain(Attempt attempt, Message<?> message, Content content) throws Exception {
         if (content.failure() != null || !message.extensions().containsKey(ReturnAddress.REPEATS)) return DUPLICATE;
-        var bound = handlers.of(message, attempt.message().incoming());
+        var bound = parts.handlers().of(message, attempt.message().incoming());
         var repeat = bound.repeat();
         if (repeat == null) return DUPLICATE;
-        return calls.run(
-                message,
-                bound.settings(),
-                call -> LogContext.around(message, () -> {
-                    call(repeat, bound, attempt, content, call);
-                    return DUPLICATE;
-                }));
+        return parts.calls()
+                .run(
+                        message,
+                        bound.settings(),
+                        call -> LogContext.around(message, () -> {
+                            call(repeat, bound, attempt, content, call);
+                            return DUPLICATE;
+                        }));
     }
 
     private Handling.Bound handlerOf(Attempt attempt, Message<?> message, @Nullable Throwable unreadable)
             throws Exception {
-        if (unreadable == null) return handlers.of(message, attempt.message().incoming());
-        var keeper = joint != null && unreadable instanceof UnknownTypeException
-                ? joint.keeperOfUnknown(message.type())
-                : null;
+        if (unreadable == null)
+            return parts.handlers().of(message, attempt.message().incoming());
+        var keeper = unreadable instanceof UnknownTypeException ? rules.keeperOfUnknown(message.type()) : null;
         if (keeper == null) throw thrown(unreadable);
         return Handling.boundTo(keeper);
     }
 
     private Admission admit(Attempt attempt, Message<?> message) throws Exception {
         try {
-            var why = joint != null && attempt.message().claim() == null ? joint.whyStandBack() : null;
+            var why = attempt.message().claim() == null ? rules.whyStandBack() : null;
             if (why != null) throw new UnavailableException(why); // the delivery waits for the pause
-            return receiver.admit(attempt.message(), message);
+            return parts.deduplication().admit(attempt.message(), message);
         } catch (Exception e) {
             throw NotBegunException.of(e);
         }
@@ -138,10 +121,11 @@ public final class HandlerRunner {
 
     /** Runs on the handler's thread, which has no log context yet. */
     private AttemptOutcome trace(Attempt attempt, Message<?> message, Callable<AttemptOutcome> work) throws Exception {
-        if (tracing.equals(MessageTracing.NONE)) return LogContext.around(message, work);
+        if (parts.tracing().equals(MessageTracing.NONE)) return LogContext.around(message, work);
         boolean stored = attempt.message().claim() != null;
-        var handled = new HandledMessages(queue, List.of(message), attempt.number(), stored);
-        return LogContext.around(message, () -> tracing.handle(handled, () -> LogContext.inSpan(tracing, work)));
+        var handled = new HandledMessages(parts.queue(), List.of(message), attempt.number(), stored);
+        return LogContext.around(
+                message, () -> parts.tracing().handle(handled, () -> LogContext.inSpan(parts.tracing(), work)));
     }
 
     @SuppressWarnings("unchecked") // each handler is registered under the class of its record
@@ -158,20 +142,21 @@ public final class HandlerRunner {
         try {
             if (intent != null) call(intent, bound, attempt, content, call);
             MessageHandler<T> once = (current, tx) -> {
-                OwnedTransaction.deriveIds(tx, receiver.originOf(message));
+                parts.deduplication().deriveIds(tx, message);
                 handler.on(current, tx);
                 var owner = requireNonNull(OwnedTransaction.behind(tx));
                 swallowed.set(owner.failures().takeOfHandler());
                 turn.guard(owner);
-                isSettled.set(receiver.remember(tx, attempt.message(), message));
+                parts.deduplication().note(tx::connection, List.of(message));
+                isSettled.set(copies.settleIn(tx, attempt.message()));
             };
             call(once, bound, attempt, content, call);
         } catch (HandledMeanwhileException | LastWrites.DuplicateException e) {
-            receiver.skipIfHandled(attempt.message(), message);
+            parts.deduplication().skipIfHandled(attempt.message(), message);
             return DUPLICATE;
         }
-        receiver.committed(message);
-        if (!isSettled.get()) receiver.settle(attempt.message());
+        parts.deduplication().committed(message);
+        if (!isSettled.get()) copies.settle(attempt.message());
         return new AttemptOutcome.Done(Result.HANDLED, swallowed.get());
     }
 

@@ -2,11 +2,14 @@ package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
+import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.spi.Environment;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * duplicates. On an ordered queue, {@link #mustFollow} replaces the order of subjects. It runs no code
  * of the application that has an effect.
  */
-public interface JointHandler {
+public interface JointHandler extends QueueKind.Rules {
 
     /**
      * Prepares the transaction of a batch.
@@ -39,18 +42,18 @@ public interface JointHandler {
         return null;
     }
 
-    /**
-     * Returns why this instance must leave the queue to others, or null. The consumer asks before each delivery that it
-     * handles alone, and pauses while there is a reason.
-     *
-     * @throws dev.tidings.UnavailableException if the database does not answer
-     */
-    default @Nullable String whyStandBack() {
-        return null;
+    @Override
+    default DeliveryOrder orderOf(boolean isOrdered, Consumer<InboundMessage> workers, Environment environment) {
+        return new EarlierFirst(this, isOrdered, workers, environment);
     }
 
-    /** Returns the handler for a type without a class, or null. It gets the message without its data. */
-    default @Nullable Bookkeeper keeperOfUnknown(String type) {
-        return null;
+    @Override
+    default BatchRunner batchesOf(int size, Pipeline pipeline) {
+        return new BatchRunner(size, pipeline, this::lockOf, (parts, items) -> new Batch.Joint(parts, items, this));
+    }
+
+    @Override
+    default boolean keepsTicksApart() {
+        return false;
     }
 }

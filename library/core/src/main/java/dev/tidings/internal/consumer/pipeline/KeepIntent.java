@@ -15,15 +15,7 @@ import dev.tidings.spi.store.Answers;
  * committed. The intent runs once for each step of a saga. For a compensation it runs before each attempt that has
  * something to undo.
  */
-final class KeepIntent<C> implements MessageHandler<C> {
-
-    private final MessageHandler<? super C> intent;
-    private final Answers answers;
-
-    KeepIntent(MessageHandler<? super C> intent, Answers answers) {
-        this.intent = intent;
-        this.answers = answers;
-    }
+record KeepIntent<C>(MessageHandler<? super C> intent, Answers answers) implements MessageHandler<C> {
 
     @Override
     public void on(Message<C> message, Transaction tx) throws Exception {

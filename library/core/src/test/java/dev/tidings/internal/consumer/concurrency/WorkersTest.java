@@ -215,7 +215,12 @@ class WorkersTest {
         ThreadFactory threads = task -> fails.getAndDecrement() > 0
                 ? new ThreadThatCannotStart()
                 : Thread.ofVirtual().unstarted(task);
-        var workers = new Workers<Integer>("test", 1, item -> false, done::add, Environment.system(), threads);
+        var workers = new Workers<Integer>(
+                "test",
+                new FairQueue<Integer>(item -> false, 1, System::nanoTime),
+                done::add,
+                Environment.system(),
+                threads);
 
         for (int i = 1; i <= 3; i++) {
             int item = i;
@@ -236,7 +241,12 @@ class WorkersTest {
             if (fails.getAndDecrement() > 0) throw new OutOfMemoryError("as this test wants it");
             return Thread.ofVirtual().unstarted(task);
         };
-        var workers = new Workers<Integer>("test", 1, item -> false, done::add, Environment.system(), threads);
+        var workers = new Workers<Integer>(
+                "test",
+                new FairQueue<Integer>(item -> false, 1, System::nanoTime),
+                done::add,
+                Environment.system(),
+                threads);
         assertThatThrownBy(() -> workers.submit(1)).isInstanceOf(OutOfMemoryError.class);
 
         workers.submit(2);
@@ -253,8 +263,7 @@ class WorkersTest {
                 task -> canStart.get() ? Thread.ofVirtual().unstarted(task) : new ThreadThatCannotStart();
         var workers = new Workers<Integer>(
                 "test",
-                2,
-                item -> false,
+                new FairQueue<Integer>(item -> false, 2, System::nanoTime),
                 item -> {
                     if (item == 1) gate.pass();
                     done.add(item);
@@ -324,7 +333,8 @@ class WorkersTest {
 
     /** Items below zero are returned ones. */
     private static Workers<Integer> workers(int limit, Consumer<Integer> work) {
-        return new Workers<>("test", limit, item -> item < 0, work, Environment.system());
+        return new Workers<>(
+                "test", new FairQueue<Integer>(item -> item < 0, limit, System::nanoTime), work, Environment.system());
     }
 
     /** Holds up work until the test opens it. */

@@ -45,9 +45,10 @@ class LinkedFirstCopyTest {
                 new MessageProperties(null, null, id, null, null, null, "urn:a", NOW, Map.of(Copy.HEADER, "first"));
         var incoming = new IncomingMessage(queue, "", "", properties, new byte[0]);
         var delivery = stub(Delivery.class, Map.of("message", incoming, "redelivered", false));
-        var memory = new IdempotentReceiver.Memory(
-                inbox, new SharedInboxQuery(inbox), null, stub(Environment.class, Map.of("now", NOW)));
-        return new IdempotentReceiver(queue, Ordering.SKIP, null, memory, null)
+        var memory = new InboxMemory(
+                inbox, new SharedInboxQuery(inbox), null, stub(Environment.class, Map.of("now", NOW, "nanoTime", 0L)));
+        return new IdempotentReceiver(
+                        queue, memory, new UnhandledCopies(Ordering.SKIP, null, null, null), null, most -> List.of())
                 .admit(
                         new InboundMessage.FromBroker(delivery, null, null),
                         Message.builder(id, URI.create("urn:a"), "a.b", "data")

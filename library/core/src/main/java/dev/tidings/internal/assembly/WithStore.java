@@ -1,0 +1,197 @@
+package dev.tidings.internal.assembly;
+
+import static dev.tidings.internal.assembly.Stage.AWAIT_HANDLERS;
+import static dev.tidings.internal.assembly.Stage.AWAIT_LOOPS;
+import static dev.tidings.internal.assembly.Stage.DISCONNECT;
+import static dev.tidings.internal.assembly.Stage.STOP_CHORES;
+import static dev.tidings.internal.assembly.Stage.STOP_LOOPS;
+import static dev.tidings.internal.assembly.Stage.STOP_PUBLISHING;
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.eventstore.EventStore;
+import dev.tidings.internal.background.DueWatch;
+import dev.tidings.internal.change.AddedExchanges;
+import dev.tidings.internal.change.BrokerNotes;
+import dev.tidings.internal.change.HostedService;
+import dev.tidings.internal.consumer.Consumers;
+import dev.tidings.internal.consumer.intake.InboxMemory;
+import dev.tidings.internal.eventstore.EventEngine;
+import dev.tidings.internal.inbox.LinkedInbox;
+import dev.tidings.internal.monitoring.HistoryRecorder;
+import dev.tidings.internal.outbox.Relay;
+import dev.tidings.internal.recurring.RecurringEngine;
+import dev.tidings.internal.retention.Horizon;
+import dev.tidings.internal.saga.SagaEngine;
+import dev.tidings.internal.transaction.UnitOfWork;
+import dev.tidings.spi.Topology;
+import dev.tidings.spi.store.DueWork;
+import dev.tidings.spi.store.Store;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** An instance with a store, and so with the outbox, the inbox, sagas and the event store. */
+final class WithStore extends Assembly {
+
+    /** Enough for the confirms of the last batch. */
+    private static final Duration RELAY_CLOSES_WITHIN = Duration.ofSeconds(6);
+
+    private final Store store;
+    private final Archiving archiving;
+    private final Relay relay;
+    private final UnitOfWork unitOfWork;
+    private final InboxMemory memory;
+    private final EventStore events;
+    private final Engines engines;
+
+    WithStore(Blueprint blueprint, Store store) {
+        this(blueprint, store, historyOf(blueprint, store));
+    }
+
+    private WithStore(Blueprint blueprint, Store store, List<HistoryRecorder> history) {
+        super(blueprint, store::transactions, history, store.personalKeys());
+        var settings = blueprint.settings();
+        this.store = store;
+        this.archiving = new Archiving(blueprint, store, types, messaging());
+        var name = newName();
+        this.relay = Relay.of(store.outbox(), store.outboxView(), broker(), name, settings.relay(), environment);
+        var strategy = relay.publishStrategy();
+        this.unitOfWork = messaging().unitOfWork(transactions, strategy, store);
+        this.memory = InboxMemory.of(new LinkedInbox(store.inbox()), settings.inboxRetention(), broker(), environment);
+        var requests = messaging().requests(broker(), format(), transactions, environment);
+        var recurring = new RecurringEngine(blueprint.application().recurring(), store, partsOfTicks(unitOfWork));
+        var sagas = blueprint.application().sagas().isEmpty() ? null : newSagaEngine();
+        var subscriptions = subscriptionsWith(sagas == null ? List.of() : sagas.subscriptions());
+        HostedService.introduce(broker(), store, subscriptions);
+        var exchanges = new AddedExchanges(BrokerNotes.of(store), subscriptions);
+        var consumers =
+                new Consumers(subscriptions, partsOfConsumers(unitOfWork, exchanges), storePartsOfConsumers(sagas));
+        var projections = EventEngine.of(
+                store,
+                blueprint.application().projections(),
+                new EventEngine.Parts(source, types, format(), unitOfWork, transactions, watch(), environment));
+        this.events = projections.events();
+        var housekeeping = new Housekeeping(
+                this,
+                store,
+                name,
+                subscriptions,
+                new Housekeeping.Parts(relay, consumers, memory, exchanges, recurring, archiving));
+
+        var parts = new ArrayList<>(connecting(topologyOf(consumers), housekeeping));
+        if (sagas != null)
+            parts.add(Part.startedBy(sagas::start)
+                    .at(STOP_LOOPS, sagas::stop)
+                    .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
+        parts.add(onceDatabaseIsKnown(housekeeping::startRecorder));
+        parts.add(onceDatabaseIsKnown(housekeeping::reportArchive));
+        parts.add(dueWatch(consumers, sagas));
+        parts.addAll(working(requests, consumers, housekeeping.housekeeper(), recurring));
+        for (var each : history) parts.add(Part.startedBy(each::start).at(DISCONNECT, each::close));
+        parts.add(Part.startedBy(projections::start)
+                .at(STOP_LOOPS, projections::stop)
+                .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
+        var lifecycle = lifecycleOf(parts, housekeeping.description());
+        this.engines =
+                new Engines(strategy, unitOfWork, requests, recurring, consumers, housekeeping.lookout(), lifecycle);
+    }
+
+    /** Returns the parts that start first, up to the relay. */
+    private List<Part> connecting(Topology topology, Housekeeping housekeeping) {
+        return List.of(
+                Part.startedBy(() -> contact.verify(store, format())),
+                onceDatabaseIsKnown(housekeeping::requireStableIds),
+                onceDatabaseIsKnown(housekeeping::reportArchive),
+                Part.startedBy(() -> contact.connect(broker(), topology, housekeeping.changes()))
+                        .at(DISCONNECT, broker()::close),
+                onceDatabaseIsKnown(housekeeping::startTrends),
+                Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));
+    }
+
+    /** @param start takes whether the database has answered */
+    private Part onceDatabaseIsKnown(Consumer<Boolean> start) {
+        return Part.startedBy(() -> start.accept(contact.isDatabaseUp()));
+    }
+
+    private Part dueWatch(Consumers consumers, @Nullable SagaEngine sagas) {
+        var loops = new ArrayList<Consumer<DueWork.Found>>(List.of(relay::found, consumers::found));
+        if (sagas != null) loops.add(sagas::found);
+        var due = new DueWatch(
+                store.dueWork(),
+                consumers.storedQueues(),
+                sagas == null ? Set.of() : sagas.definitions(),
+                loops,
+                environment);
+        return Part.startedBy(due::start).at(STOP_CHORES, due::stop);
+    }
+
+    /** Returns one recorder, or none. */
+    private static List<HistoryRecorder> historyOf(Blueprint blueprint, Store store) {
+        var ports = blueprint.ports();
+        return blueprint.observers().recordHistory()
+                ? List.of(new HistoryRecorder(store.history(), ports.format(), ports.environment()))
+                : List.of();
+    }
+
+    /** No other instance has or had this name. */
+    private String newName() {
+        var random = environment.random();
+        return source + "/" + ProcessHandle.current().pid() + "/" + new UUID(random.nextLong(), random.nextLong());
+    }
+
+    private SagaEngine newSagaEngine() {
+        return SagaEngine.of(
+                blueprint.application().sagas(),
+                blueprint.settings().retention(),
+                new SagaEngine.Parts(
+                        store.sagaStore(),
+                        store.sagaWaits(),
+                        store.sagas(),
+                        types,
+                        store.answers(),
+                        new Horizon(store, environment),
+                        format(),
+                        unitOfWork,
+                        source,
+                        watch(),
+                        relay::instances,
+                        memory,
+                        archiving::isInRepair,
+                        environment));
+    }
+
+    private Consumers.StoreParts storePartsOfConsumers(@Nullable SagaEngine sagas) {
+        var answers = new Horizon(store, environment).guard(store.answers());
+        return new Consumers.StoreParts(
+                memory,
+                store.unhandled(),
+                answers,
+                store.pauses(),
+                store.recurrences(),
+                (queue, usual) -> requireNonNull(sagas).kindOf(queue, usual));
+    }
+
+    @Override
+    public Engines engines() {
+        return engines;
+    }
+
+    @Override
+    public Store storeFor(String what) {
+        return store;
+    }
+
+    @Override
+    public boolean hasStore() {
+        return true;
+    }
+
+    @Override
+    public EventStore events() {
+        return events;
+    }
+}

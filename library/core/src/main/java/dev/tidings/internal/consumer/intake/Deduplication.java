@@ -1,0 +1,76 @@
+package dev.tidings.internal.consumer.intake;
+
+import dev.tidings.Message;
+import dev.tidings.Transaction;
+import dev.tidings.internal.transaction.LastWrites;
+import dev.tidings.spi.store.DeduplicationResult;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Admits the messages of one queue, and notes in the commit that they take effect. By default it remembers nothing, so
+ * each copy of a message is handled. Thread-safe.
+ */
+public interface Deduplication {
+
+    /** Returns false while deliveries could not be admitted correctly. That delays a consumption, and ends none. */
+    default boolean isReady() {
+        return true;
+    }
+
+    /** Decides whether the handler runs. This is a cheap first check, and {@link #note} is exact. */
+    Admission admit(InboundMessage inbound, Message<?> message) throws Exception;
+
+    /** Runs the admission and the attempt. It may first wait for another copy of the message. */
+    default <R> R inTurn(Message<?> message, Callable<R> work) throws Exception {
+        return work.call();
+    }
+
+    /** Returns what is known about a message, and changes nothing. */
+    default DeduplicationResult lookUp(Message<?> message) throws InterruptedException {
+        return DeduplicationResult.UNSEEN;
+    }
+
+    /** Returns the messages that have not taken effect and wait for no other. */
+    default <T> List<T> unseen(List<T> items, Function<T, Message<?>> messageOf) throws InterruptedException {
+        return items;
+    }
+
+    /** Gives the messages that a handler publishes the same ids in each attempt, if the service wants that. */
+    default void deriveIds(Transaction tx, Message<?> cause) {}
+
+    /** Returns the name of the queue that first handled the type of this message. A rename does not change it. */
+    default String firstNameOf(String queue, Message<?> message) {
+        return queue;
+    }
+
+    /**
+     * Notes in a transaction that messages take effect.
+     *
+     * @throws HandledMeanwhileException if one took effect before; the transaction must roll back. The store may also
+     *     report this later, by a {@link LastWrites.DuplicateException}
+     */
+    default void note(Supplier<Connection> transaction, List<Message<?>> messages)
+            throws SQLException, HandledMeanwhileException {}
+
+    /** Reports the commit of a message. */
+    default void committed(Message<?> message) {}
+
+    /** Settles a message whose transaction has given way to another, if there is proof of its effect. */
+    default void skipIfHandled(InboundMessage inbound, Message<?> message) throws Exception {
+        IdempotentReceiver.logTakenOver(message);
+    }
+
+    /** Another copy of a message took effect while its handler ran. */
+    final class HandledMeanwhileException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        HandledMeanwhileException() {
+            super("another copy took effect meanwhile", null, false, false);
+        }
+    }
+}

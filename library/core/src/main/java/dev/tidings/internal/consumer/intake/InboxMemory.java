@@ -1,0 +1,33 @@
+package dev.tidings.internal.consumer.intake;
+
+import dev.tidings.Message;
+import dev.tidings.internal.inbox.InboxKeeper;
+import dev.tidings.internal.inbox.LinkedInbox;
+import dev.tidings.internal.inbox.SlowestPartition;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.store.InboxKey;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+
+/** The inbox with its reader and its keeper, which all consumers share. */
+public record InboxMemory(LinkedInbox inbox, SharedInboxQuery looks, InboxKeeper keeper, Environment environment) {
+
+    /** @param retention how long the inbox remembers a message */
+    public static InboxMemory of(LinkedInbox inbox, Duration retention, Broker broker, Environment environment) {
+        var keeper = new InboxKeeper(inbox, retention, new SlowestPartition(broker, environment));
+        return new InboxMemory(inbox, new SharedInboxQuery(inbox), keeper, environment);
+    }
+
+    InboxKey keyOf(String queue, Message<?> message) {
+        return InboxKey.of(inbox.consumerOf(queue, message.type()), message);
+    }
+
+    /** Adds the keys that the inbox lacks. Returns false if it had one of them. */
+    public boolean note(Connection transaction, String queue, List<Message<?>> messages) throws SQLException {
+        return inbox.add(
+                transaction, messages.stream().map(each -> keyOf(queue, each)).toList());
+    }
+}

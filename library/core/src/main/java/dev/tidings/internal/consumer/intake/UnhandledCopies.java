@@ -1,0 +1,122 @@
+package dev.tidings.internal.consumer.intake;
+
+import dev.tidings.Message;
+import dev.tidings.Ordering;
+import dev.tidings.StoreException;
+import dev.tidings.Subscription;
+import dev.tidings.Transaction;
+import dev.tidings.internal.consumer.intake.Deduplication.HandledMeanwhileException;
+import dev.tidings.internal.transaction.UnitOfWork;
+import dev.tidings.spi.DatabaseOutage;
+import dev.tidings.spi.InvalidMessageException;
+import dev.tidings.spi.InvalidMessageException.Reason;
+import dev.tidings.spi.store.DeduplicationResult;
+import dev.tidings.spi.store.Failure;
+import dev.tidings.spi.store.Unhandled;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The copies of one queue's messages in the table {@code unhandled}. Thread-safe. */
+public record UnhandledCopies(Ordering ordering, Unhandled unhandled, ReturnReader returns, UnitOfWork unitOfWork)
+        implements StoredCopies {
+
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    /** Returns whether a stored message holds up the later ones of its subject. */
+    boolean areBlocking() {
+        return ordering == Ordering.BLOCK;
+    }
+
+    @Override
+    public void start(ReturnReader.Receiver receiver) {
+        returns.start(receiver);
+    }
+
+    @Override
+    public boolean mayHaveProbe() {
+        return !returns.lacksProbe();
+    }
+
+    /** Stores the message first if an earlier attempt may have ended with its process, so that attempts are counted. */
+    @Override
+    public Admission begin(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        if (!inbound.redelivered()) return Admission.HANDLE;
+        var claim = fromStore(() -> unhandled.messages().begin(inbound.unhandled(areBlocking()), ReturnReader.LEASE));
+        if (claim == null) return takeOverOrSkip(inbound, message);
+        log.info("message redelivered, {}; the store counts its attempts from now on", message);
+        return new Admission.Stored(() -> returns.adopt(claim));
+    }
+
+    /** Later messages do not wait for a stored copy that blocks nothing. So its first attempt moves with the delivery. */
+    Admission takeOverOrSkip(InboundMessage inbound, Message<?> message) throws InterruptedException {
+        if (ordering == Ordering.SKIP && inbound.redelivered()) {
+            var claim = fromStore(() -> unhandled.messages().takeOver(inbound.unhandled(false), ReturnReader.LEASE));
+            if (claim != null) return new Admission.Stored(() -> returns.adopt(claim));
+        }
+        log.info("duplicate skipped, {}; the store has the message, or it has taken effect", message);
+        return Admission.SKIP;
+    }
+
+    /** Returns whether the delivery corrects a stored message, which has now given up its id. */
+    boolean freeIdFor(InboundMessage inbound) throws InterruptedException {
+        return fromStore(() -> unhandled.messages().freeIdFor(inbound.unhandled(areBlocking())));
+    }
+
+    /** Stores a delivery behind an earlier message of its subject. Returns false if there is none any more. */
+    boolean waitBehind(InboundMessage inbound) throws InterruptedException {
+        return fromStore(() -> unhandled.messages().waitBehind(inbound.unhandled(areBlocking())));
+    }
+
+    /** Above READ COMMITTED, the transaction may not see the messages that wait behind this one. */
+    @Override
+    public boolean settleIn(Transaction tx, InboundMessage inbound) throws SQLException, HandledMeanwhileException {
+        var claim = inbound.claim();
+        if (claim == null) return true;
+        if (unitOfWork.isOfFramework()
+                && tx.connection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED) return false;
+        if (unhandled.returns().settle(tx.connection(), claim)) return true;
+        throw new HandledMeanwhileException();
+    }
+
+    @Override
+    public boolean settle(InboundMessage inbound) throws Exception {
+        var claim = inbound.claim();
+        return claim == null
+                || unitOfWork.bookkeeping().call(null, tx -> unhandled.returns().settle(tx.connection(), claim));
+    }
+
+    @Override
+    public boolean canPostpone() {
+        return ordering != Ordering.SKIP;
+    }
+
+    @Override
+    public boolean postpone(InboundMessage inbound, DeduplicationResult known, Failure note)
+            throws InterruptedException {
+        if (known == DeduplicationResult.WAITING) return !freeIdFor(inbound);
+        if (known == DeduplicationResult.BLOCKED && waitBehind(inbound)) return true;
+        return fromStore(() -> {
+            unhandled.messages().store(inbound.unhandled(areBlocking()), note);
+            return true;
+        });
+    }
+
+    /** A call to the store. */
+    interface Call<R extends @Nullable Object> {
+        R now() throws SQLException, InterruptedException;
+    }
+
+    static <R extends @Nullable Object> R fromStore(Call<R> call) throws InterruptedException {
+        try {
+            return call.now();
+        } catch (SQLException e) {
+            if (DatabaseOutage.isUnstorable(e))
+                throw new InvalidMessageException(
+                        Reason.UNSTORABLE, "the database cannot hold it: " + e.getMessage(), e);
+            throw DatabaseOutage.unavailableOr(e, () -> new StoreException("the inbox refused a statement", e));
+        }
+    }
+}
