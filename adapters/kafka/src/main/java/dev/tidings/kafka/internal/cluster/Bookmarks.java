@@ -6,6 +6,9 @@ import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.client.Checkpoint;
 import dev.tidings.kafka.internal.client.ClientSettings;
 import dev.tidings.kafka.internal.client.Topic;
+import dev.tidings.kafka.internal.registry.StoredForm;
+import dev.tidings.kafka.internal.registry.StoredForm.Bookmark;
+import dev.tidings.kafka.internal.registry.StoredForm.Print;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -46,24 +49,25 @@ record Bookmarks(Cluster cluster, String queue) {
                 if (copy != null && copy.isLast() && copy.offset() > 0 && bookmarkOf(topic, id) == null)
                     ranges.put(id, new Checkpoint.Range(Math.max(0, copy.offset() - LOOK_BACK), copy.offset()));
             }
-            var bookmarks = new HashMap<String, String>();
+            var bookmarks = new HashMap<Integer, Bookmark>();
             read(
                     ranges,
                     (id, record) -> bookmarks.put(
-                            keyOf(id),
-                            topic.id() + " " + requireNonNull(ranges.get(id)).to() + " " + printOf(record)));
-            cluster.registryLog().put(bookmarks);
+                            id.partition(),
+                            new Bookmark(
+                                    topic.id(), requireNonNull(ranges.get(id)).to(), printOf(record))));
+            cluster.registryLog().put(StoredForm.bookmarksOf(queue, name), bookmarks);
         }
     }
 
     /** Returns the first unhandled offset of each partition in which exactly one record fits the original's bookmark. */
     Map<TopicPartition, Long> find(Topic original, Map<TopicPartition, Long> ends) {
-        var wanted = new HashMap<TopicPartition, String>();
+        var wanted = new HashMap<TopicPartition, Print>();
         var ranges = new HashMap<TopicPartition, Checkpoint.Range>();
         ends.forEach((id, end) -> {
             var print = bookmarkOf(original, id);
             if (print == null) return;
-            var before = Instant.ofEpochMilli(Long.parseLong(print.substring(0, print.indexOf(' '))) - 1);
+            var before = Instant.ofEpochMilli(print.time() - 1);
             long from =
                     requireNonNull(cluster.topics().after(before, List.of(id)).get(id));
             wanted.put(id, print);
@@ -79,23 +83,18 @@ record Bookmarks(Cluster cluster, String queue) {
     }
 
     /** Returns null if the group may have gone on since. */
-    private @Nullable String bookmarkOf(Topic topic, TopicPartition id) {
+    private @Nullable Print bookmarkOf(Topic topic, TopicPartition id) {
         var copy = cluster.registry().copyOf(queue, topic, id.partition());
-        var entry = cluster.registryLog().get(keyOf(id));
+        var entry = cluster.registryLog().get(StoredForm.bookmarksOf(queue, id.topic()), id.partition());
         if (copy == null || !copy.isLast() || entry == null) return null;
-        var position = topic.id() + " " + copy.offset() + " ";
-        return entry.startsWith(position) ? entry.substring(position.length()) : null;
+        return entry.topicId().equals(topic.id()) && entry.offset() == copy.offset() ? entry.print() : null;
     }
 
-    private String keyOf(TopicPartition id) {
-        return "offset " + queue + " " + id.topic() + " " + id.partition() + " bookmark";
-    }
-
-    private static String printOf(ConsumerRecord<byte[], byte[]> record) {
+    private static Print printOf(ConsumerRecord<byte[], byte[]> record) {
         var checksum = new CRC32C();
         if (record.key() != null) checksum.update(record.key());
         if (record.value() != null) checksum.update(record.value());
-        return record.timestamp() + " " + checksum.getValue();
+        return new Print(record.timestamp(), checksum.getValue());
     }
 
     private void read(

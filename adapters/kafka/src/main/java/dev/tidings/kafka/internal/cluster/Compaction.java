@@ -5,6 +5,7 @@ import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Layout;
 import dev.tidings.kafka.internal.client.TopicSettings;
+import dev.tidings.kafka.internal.registry.StoredForm;
 import dev.tidings.spi.Topology;
 import java.util.Collection;
 import java.util.List;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the compacted topics of queues, unless their service says that this is meant. The registry's entry
- * {@code compacted QUEUE} lists those topics for the doctor. Thread-safe.
+ * Reports the compacted topics of queues, unless their service says that this is meant. The registry lists those
+ * topics for the doctor. Thread-safe.
  */
 public final class Compaction {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
@@ -40,13 +41,13 @@ public final class Compaction {
 
     /** Also warns in the log of a service whose health nobody reads. */
     void record(Topology topology) {
-        var wanted = String.join(" ", meant);
+        var wanted = List.copyOf(meant);
         for (var queue : topology.queues()) {
             if (Layout.isDeadLetters(queue)) continue;
-            var entry = cluster.registryLog().get("compacted " + queue);
+            var entry = cluster.registryLog().get(StoredForm.COMPACTED, queue);
             // A change is written once, so that two versions of a service do not take turns.
             if (entry == null ? !meant.isEmpty() : !ownQueues.contains(queue) && !entry.equals(wanted))
-                cluster.registryLog().put(Map.of("compacted " + queue, wanted));
+                cluster.registryLog().put(StoredForm.COMPACTED, Map.of(queue, wanted));
             ownQueues.add(queue);
         }
         if (topology.bindings().equals(checked.bindings())) return;
@@ -71,8 +72,8 @@ public final class Compaction {
     Optional<Trouble> troubleOf(String queue, Map<String, TopicSettings> settings) {
         var topics = new TreeSet<>(cluster.registry().bindingsOf(queue).keySet());
         topics.add(cluster.layout().topicOf(queue));
-        var entry = cluster.registryLog().get("compacted " + queue);
-        if (entry != null) topics.removeAll(List.of(entry.split(" ", -1)));
+        var entry = cluster.registryLog().get(StoredForm.COMPACTED, queue);
+        if (entry != null) topics.removeAll(entry);
         topics.removeIf(
                 name -> !settings.containsKey(name) || !settings.get(name).hasPolicy("compact"));
         if (topics.isEmpty()) return Optional.empty();

@@ -3,7 +3,8 @@ package dev.tidings.kafka.internal.cluster;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.client.Topic;
-import java.util.HashMap;
+import dev.tidings.kafka.internal.registry.StoredForm;
+import dev.tidings.kafka.internal.registry.StoredForm.TopicId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,9 +17,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether publishers use the partitions that were added to an exchange's topic. They keep the recorded number
  * until something shows a publisher that does not know it. Thread-safe.
- *
- * <p>The registry's entry {@code foreign TOPIC TOPIC-ID} notes such a publisher. The entry {@code grown TOPIC NUMBER} has
- * the time at which Tidings has left this number.
  */
 public final class Growth {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
@@ -39,9 +37,8 @@ public final class Growth {
     void record(Topic topic) {
         int recorded = cluster.registry().partitionsOf(topic);
         if (recorded == 0) notePast(topic);
-        else if (met.contains(topic.id()) && !isForeign(topic))
-            cluster.registryLog().put(Map.of(foreignKey(topic), ""));
-        if (cluster.registryLog().get(foreignKey(topic)) != null) noteOriginals(topic);
+        else if (met.contains(topic.id()) && !isForeign(topic)) markForeign(topic);
+        if (cluster.registryLog().get(StoredForm.FOREIGN, TopicId.of(topic)) != null) noteOriginals(topic);
         if (recorded == 0 || recorded >= topic.size()) return;
         if (isForeign(topic) || usesAdded(topic, recorded)) follow(topic);
     }
@@ -51,7 +48,7 @@ public final class Growth {
         if (!wereWritten(topic.partitions())) return;
         cluster.registryLog().refresh();
         if (cluster.registry().partitionsOf(topic) > 0) return;
-        cluster.registryLog().put(Map.of(foreignKey(topic), ""));
+        markForeign(topic);
     }
 
     /** A subscriber may bring the original's number to a mirror after a publisher has recorded the real one. */
@@ -63,11 +60,12 @@ public final class Growth {
     }
 
     private boolean isForeign(Topic topic) {
-        return !cluster.registryLog().isShared() || cluster.registryLog().get(foreignKey(topic)) != null;
+        return !cluster.registryLog().isShared()
+                || cluster.registryLog().get(StoredForm.FOREIGN, TopicId.of(topic)) != null;
     }
 
-    private static String foreignKey(Topic topic) {
-        return "foreign " + topic.name() + " " + topic.id();
+    private void markForeign(Topic topic) {
+        cluster.registryLog().put(StoredForm.FOREIGN, Map.of(TopicId.of(topic), StoredForm.Mark.SET));
     }
 
     private boolean usesAdded(Topic topic, int recorded) {
@@ -87,14 +85,13 @@ public final class Growth {
         cluster.registryLog().refresh();
         int recorded = cluster.registry().partitionsOf(topic);
         if (recorded >= topic.size()) return;
-        cluster.registryLog().put(Map.of(foreignKey(topic), ""));
+        markForeign(topic);
         leave(topic, recorded);
         cluster.registry().acceptPartitions(topic);
     }
 
     private void leave(Topic topic, int former) {
-        cluster.registryLog()
-                .put(Map.of("grown " + topic.name() + " " + former, Long.toString(System.currentTimeMillis())));
+        cluster.registryLog().put(StoredForm.formerSizesOf(topic.name()), Map.of(former, System.currentTimeMillis()));
         log.warn(
                 "keys move to other partitions, topic={} partitions={} former={}; Tidings uses all, as other programs do."
                         + " Until each publisher has noticed them, records of one key can change their order",
@@ -105,10 +102,6 @@ public final class Growth {
 
     /** Returns the former numbers of partitions, each with the time of its end in milliseconds since 1970. */
     public Map<Integer, Long> formerSizes(Topic topic) {
-        var sizes = new HashMap<Integer, Long>();
-        cluster.registryLog()
-                .below("grown " + topic.name())
-                .forEach((size, time) -> sizes.put(Integer.valueOf(size), Long.valueOf(time)));
-        return sizes;
+        return cluster.registryLog().all(StoredForm.formerSizesOf(topic.name()));
     }
 }

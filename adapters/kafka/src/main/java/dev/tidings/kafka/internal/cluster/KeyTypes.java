@@ -6,6 +6,8 @@ import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.client.Topic;
 import dev.tidings.kafka.internal.records.Keys;
+import dev.tidings.kafka.internal.registry.StoredForm;
+import dev.tidings.kafka.internal.registry.StoredForm.KeyType;
 import dev.tidings.spi.MessageTypes;
 import java.util.HashMap;
 import java.util.List;
@@ -21,9 +23,6 @@ import org.slf4j.LoggerFactory;
  * The type of the keys of each topic. One message type declares it, and all others follow, also those of other services
  * and waiting messages. It outlasts its declaration, so a rollback moves no key. Declarations that
  * contradict each other each apply to their own messages, and are reported. Thread-safe.
- *
- * <p>The registry's entry {@code keys TOPIC} has the type, the service that may change it, and the time at which the keys
- * have changed: 0 if the topic was empty.
  */
 public final class KeyTypes implements DeclaredTypes {
     private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
@@ -39,8 +38,6 @@ public final class KeyTypes implements DeclaredTypes {
     private final Map<String, String> mixed = new ConcurrentHashMap<>();
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
-
-    private record Recorded(String type, String service, long changedAt) {}
 
     KeyTypes(Cluster cluster) {
         this.cluster = cluster;
@@ -100,10 +97,8 @@ public final class KeyTypes implements DeclaredTypes {
 
     private void write(Topic topic, String former, String type) {
         boolean mayMove = !former.equals(type) && cluster.growth().wereWritten(topic.partitions());
-        cluster.registryLog()
-                .put(Map.of(
-                        "keys " + topic.name(),
-                        type + " " + cluster.layout().service() + " " + (mayMove ? System.currentTimeMillis() : 0)));
+        var keys = new KeyType(type, cluster.layout().service(), mayMove ? System.currentTimeMillis() : 0);
+        cluster.registryLog().put(StoredForm.KEY_TYPES, Map.of(topic.name(), keys));
         log.info("all messages to a topic get keys of one type, topic={} type={}", topic.name(), type);
     }
 
@@ -126,14 +121,11 @@ public final class KeyTypes implements DeclaredTypes {
         return recorded == null ? 0 : recorded.changedAt();
     }
 
-    private boolean isOwn(Recorded recorded) {
+    private boolean isOwn(KeyType recorded) {
         return recorded.service().equals(cluster.layout().service());
     }
 
-    private @Nullable Recorded recorded(String topic) {
-        var entry = cluster.registryLog().get("keys " + topic);
-        if (entry == null) return null;
-        var words = entry.split(" ", -1);
-        return new Recorded(words[0], words[1], Long.parseLong(words[2]));
+    private @Nullable KeyType recorded(String topic) {
+        return cluster.registryLog().get(StoredForm.KEY_TYPES, topic);
     }
 }

@@ -6,6 +6,7 @@ import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.client.Checkpoint;
 import dev.tidings.kafka.internal.client.Topic;
 import dev.tidings.kafka.internal.registry.Registry;
+import dev.tidings.kafka.internal.registry.StoredForm;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class Losses {
     private final Cluster cluster;
     private final Registry registry;
     private final String queue;
-    private final Map<Registry.Gap, Long> noted;
+    private final Map<StoredForm.Gap, Long> noted;
     private final List<Lag> overtaken;
     private final List<Topic> replaced;
 
@@ -51,8 +52,9 @@ public final class Losses {
     /** The trouble counts 1 if no number is known. */
     public Optional<Trouble> trouble() {
         var all = new HashMap<>(noted);
-        for (var lag : overtaken) all.merge(new Registry.Gap(lag.partition(), lag.offset()), lag.deleted(), Math::max);
-        for (var topic : replaced) all.put(new Registry.Gap(topic.partitions().getFirst(), -1), 0L);
+        for (var lag : overtaken)
+            all.merge(new StoredForm.Gap(lag.partition(), lag.offset()), lag.deleted(), Math::max);
+        for (var topic : replaced) all.put(new StoredForm.Gap(topic.partitions().getFirst(), -1), 0L);
         if (all.isEmpty()) return Optional.empty();
         var deleted = new HashMap<String, Long>();
         var reasons = new TreeSet<String>();

@@ -5,6 +5,7 @@ import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.client.Layout;
 import dev.tidings.kafka.internal.client.Topic;
 import dev.tidings.kafka.internal.registry.Registry;
+import dev.tidings.kafka.internal.registry.StoredForm;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,10 +65,11 @@ public final class Starts {
     }
 
     /** The id of the cluster alone would not do, because images of Kafka come with a fixed one. */
-    private String home() {
+    private StoredForm.Home home() {
         var shared = cluster.topics().known(cluster.layout().registry().name());
-        return Calls.answer(cluster.admin().describeCluster().clusterId()) + " "
-                + (shared != null && cluster.registryLog().isShared() ? shared.id() : "");
+        return new StoredForm.Home(
+                String.valueOf(Calls.answer(cluster.admin().describeCluster().clusterId())),
+                shared != null && cluster.registryLog().isShared() ? shared.id() : "");
     }
 
     private void record(String queue, List<Topic> topics, Map<String, Instant> wantedSince) {

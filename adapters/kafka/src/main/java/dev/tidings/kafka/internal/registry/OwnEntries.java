@@ -1,8 +1,11 @@
 package dev.tidings.kafka.internal.registry;
 
+import static dev.tidings.kafka.internal.registry.StoredForm.ORIGINALS;
+
 import dev.tidings.kafka.internal.client.Layout;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -16,10 +19,7 @@ import java.util.stream.Collectors;
  */
 public record OwnEntries(RegistryTable table, Layout layout) {
 
-    private static final String ORIGINAL = "original";
     private static final String HERE = "here";
-    private static final Set<String> ABOUT_A_QUEUE =
-            Set.of("queue", "start", "offset", "unbound", "lost", "mirrored", "compacted");
 
     /** Returns the queues whose entries no shared topic has. */
     public Set<String> unshared() {
@@ -36,7 +36,7 @@ public record OwnEntries(RegistryTable table, Layout layout) {
     }
 
     private Set<String> queuesWhere(Predicate<String> isOriginal) {
-        var originals = RegistryLog.below(ORIGINAL, table.entries());
+        var originals = ORIGINALS.allIn(table.entries());
         originals.values().removeIf(isOriginal.negate());
         return new HashSet<>(originals.keySet());
     }
@@ -58,7 +58,7 @@ public record OwnEntries(RegistryTable table, Layout layout) {
 
     private void mark(Set<String> queues, String original) {
         var marks = new HashMap<String, String>();
-        for (var queue : queues) marks.put(ORIGINAL + " " + queue, original);
+        for (var queue : queues) marks.put(ORIGINALS.keyOf(queue), original);
         change(marks, Set.of());
     }
 
@@ -71,9 +71,9 @@ public record OwnEntries(RegistryTable table, Layout layout) {
         wanted.putAll(sizes(queues, topic.entries()));
         var removed = new HashSet<>(about(queues, table.entries()).keySet());
         for (var queue : queues)
-            if (declared.contains(queue) || wanted.containsKey("queue " + queue))
-                wanted.put(ORIGINAL + " " + queue, topicId);
-            else removed.add(ORIGINAL + " " + queue);
+            if (declared.contains(queue) || wanted.containsKey(StoredForm.QUEUES.keyOf(queue)))
+                wanted.put(ORIGINALS.keyOf(queue), topicId);
+            else removed.add(ORIGINALS.keyOf(queue));
         removed.removeAll(wanted.keySet());
         change(wanted, removed);
     }
@@ -95,27 +95,19 @@ public record OwnEntries(RegistryTable table, Layout layout) {
     private static Map<String, String> sizes(Set<String> queues, NavigableMap<String, String> entries) {
         var found = new TreeMap<String, String>();
         for (var queue : queues)
-            for (var topic : RegistryLog.below("start " + queue, entries).keySet())
-                for (var words : Set.of("topic " + topic, "grown " + topic))
-                    RegistryLog.below(words, entries).forEach((rest, value) -> found.put(words + " " + rest, value));
+            for (var topic : StoredForm.startsOf(queue).keysIn(entries))
+                for (var section : List.of(StoredForm.sizesOf(topic), StoredForm.formerSizesOf(topic)))
+                    found.putAll(section.storedIn(entries));
         return found;
     }
 
     private Map<String, String> about(Set<String> queues, NavigableMap<String, String> entries) {
         var ownTopics = queues.stream().map(layout::topicOf).collect(Collectors.toSet());
         var topics = new HashSet<>(ownTopics);
-        for (var queue : queues)
-            topics.addAll(RegistryLog.below("start " + queue, entries).keySet());
+        for (var queue : queues) topics.addAll(StoredForm.startsOf(queue).keysIn(entries));
         var found = new TreeMap<String, String>();
         entries.forEach((key, value) -> {
-            var words = (key + "  ").split(" ", 4);
-            boolean belongs = switch (words[0]) {
-                case "binding" -> queues.contains(words[2]);
-                case "topic" -> ownTopics.contains(words[1]);
-                case "home" -> topics.contains(words[1]);
-                default -> ABOUT_A_QUEUE.contains(words[0]) && queues.contains(words[1]);
-            };
-            if (belongs) found.put(key, value);
+            if (StoredForm.isAbout(key, queues, ownTopics, topics)) found.put(key, value);
         });
         return found;
     }

@@ -1,8 +1,30 @@
 package dev.tidings.kafka.internal.registry;
 
+import static dev.tidings.kafka.internal.registry.StoredForm.BINDINGS;
+import static dev.tidings.kafka.internal.registry.StoredForm.COMPACTED;
+import static dev.tidings.kafka.internal.registry.StoredForm.HOMES;
+import static dev.tidings.kafka.internal.registry.StoredForm.QUEUES;
+import static dev.tidings.kafka.internal.registry.StoredForm.SIZES;
+import static dev.tidings.kafka.internal.registry.StoredForm.TEMPORARIES;
+import static dev.tidings.kafka.internal.registry.StoredForm.bindingsOn;
+import static dev.tidings.kafka.internal.registry.StoredForm.mirrorsOf;
+import static dev.tidings.kafka.internal.registry.StoredForm.offsetsOf;
+import static dev.tidings.kafka.internal.registry.StoredForm.patternsOf;
+import static dev.tidings.kafka.internal.registry.StoredForm.sizesOf;
+import static dev.tidings.kafka.internal.registry.StoredForm.startsOf;
+import static dev.tidings.kafka.internal.registry.StoredForm.unboundFrom;
+
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.kafka.internal.client.Checkpoint;
 import dev.tidings.kafka.internal.client.Topic;
+import dev.tidings.kafka.internal.registry.StoredForm.Bound;
+import dev.tidings.kafka.internal.registry.StoredForm.Gap;
+import dev.tidings.kafka.internal.registry.StoredForm.Home;
+import dev.tidings.kafka.internal.registry.StoredForm.Mark;
+import dev.tidings.kafka.internal.registry.StoredForm.Offset;
+import dev.tidings.kafka.internal.registry.StoredForm.Start;
+import dev.tidings.kafka.internal.registry.StoredForm.Temporary;
+import dev.tidings.kafka.internal.registry.StoredForm.TopicId;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,44 +34,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The queues and bindings that all services share, as of the last {@link RegistryLog#refresh}. Thread-safe.
- *
- * <p>Keys and values are words with spaces between them. Releases share this format, and ignore unknown keys:
- *
- * <pre>
- * topic TOPIC TOPIC-ID                        the number of partitions that publishers use
- * home TOPIC TOPIC-ID                         the id of its cluster, and that of the shared topic if one is used
- * queue QUEUE
- * binding TOPIC QUEUE PATTERN
- * start QUEUE TOPIC                           TOPIC-ID, and the first offset of each partition
- * offset QUEUE TOPIC PARTITION                TOPIC-ID, a copy of the committed offset, its time, and "last" or "open"
- * offset QUEUE TOPIC PARTITION bookmark       TOPIC-ID, an offset, and the time and the checksum of the record before it
- * mirrored QUEUE TOPIC                        TOPIC-ID; the commits for the original topic count there
- * unbound QUEUE TOPIC                         the group may have commits from a former start
- * lost QUEUE TOPIC PARTITION OFFSET           the number of lost records, 0 if unknown
- * temporary ADDRESS                           the time of renewal, the topic for replies, and pairs of TOPIC PATTERN
- * </pre>
- *
- * <p>{@code Growth}, {@code KeyTypes} and {@code Compaction} describe their own entries.
- */
+/** The queues and bindings that all services share, as of the last {@link RegistryLog#refresh}. Thread-safe. */
 public final class Registry {
+
     /** The owner of a temporary queue renews it so often. */
     public static final Duration RENEWAL = Duration.ofMinutes(1);
 
     private final RegistryLog log;
-
-    /** @param offset of the first lost record; -1 if the topic was deleted and created again */
-    public record Gap(TopicPartition partition, long offset) {}
 
     /** @param isLast whether its member has left, and has delivered no record from the offset on */
     public record Copy(long offset, Instant time, boolean isLast) {}
@@ -60,172 +58,162 @@ public final class Registry {
 
     /** Returns 0 if no number is recorded. */
     public int partitionsOf(Topic topic) {
-        var recorded = log.get(key("topic", topic.name(), topic.id()));
-        return recorded == null ? 0 : Integer.parseInt(recorded);
+        return Objects.requireNonNullElse(log.get(SIZES, TopicId.of(topic)), 0);
     }
 
     /** Records the partitions of new topics. Call it after a refresh. */
     public void addTopics(Collection<Topic> topics) {
-        putAbsent(topics.stream()
-                .collect(Collectors.toMap(
-                        topic -> key("topic", topic.name(), topic.id()), topic -> Integer.toString(topic.size()))));
+        log.putAbsent(SIZES, topics.stream().collect(Collectors.toMap(TopicId::of, Topic::size)));
     }
 
     public void acceptPartitions(Topic topic) {
-        log.put(Map.of(key("topic", topic.name(), topic.id()), Integer.toString(topic.size())));
+        log.put(SIZES, Map.of(TopicId.of(topic), topic.size()));
     }
 
     public Set<String> topics() {
-        return log.below("topic").keySet().stream()
-                .map(key -> words(key).getFirst())
-                .collect(Collectors.toSet());
+        return log.keys(SIZES).stream().map(TopicId::name).collect(Collectors.toSet());
     }
 
     public boolean hasTopic(String name) {
-        return !log.below(key("topic", name)).isEmpty();
+        return !log.keys(sizesOf(name)).isEmpty();
     }
 
     /** Returns null if it is not recorded. */
-    public @Nullable String homeOf(String topic, String topicId) {
-        return log.get(key("home", topic, topicId));
+    public @Nullable Home homeOf(String topic, String topicId) {
+        return log.get(HOMES, new TopicId(topic, topicId));
     }
 
-    public void setHome(Collection<Topic> topics, String home) {
-        log.put(topics.stream()
-                .filter(topic ->
-                        !String.valueOf(homeOf(topic.name(), topic.id())).startsWith(home))
-                .collect(Collectors.toMap(topic -> key("home", topic.name(), topic.id()), topic -> home)));
+    public void setHome(Collection<Topic> topics, Home home) {
+        var changed = new HashMap<TopicId, Home>();
+        for (var topic : topics) {
+            var known = homeOf(topic.name(), topic.id());
+            if (known == null || !known.includes(home)) changed.put(TopicId.of(topic), home);
+        }
+        log.put(HOMES, changed);
     }
 
     /** Returns whether the topic with the former id is known to belong to another cluster. */
     public boolean isElsewhere(Topic topic, String formerId) {
         var former = homeOf(topic.name(), formerId);
         var current = homeOf(topic.name(), topic.id());
-        return former != null && current != null && !former.startsWith(current) && !current.startsWith(former);
+        return former != null && current != null && !former.includes(current) && !current.includes(former);
     }
 
     public boolean haveSameClusterId(Topic one, Topic other) {
-        var home = homeOf(one.name(), one.id());
-        return home != null
-                && String.valueOf(homeOf(other.name(), other.id()))
-                        .startsWith(words(home).getFirst() + " ");
+        var first = homeOf(one.name(), one.id());
+        var second = homeOf(other.name(), other.id());
+        return first != null && second != null && first.cluster().equals(second.cluster());
     }
 
     public void mirrored(String queue, Topic topic) {
-        log.put(Map.of(key("mirrored", queue, topic.name()), topic.id()));
+        log.put(mirrorsOf(queue), Map.of(topic.name(), topic.id()));
     }
 
     /** Returns the ids of deleted topics of the same name. */
     public List<String> formerIds(Topic topic) {
-        return log.below(key("topic", topic.name())).keySet().stream()
+        return log.keys(sizesOf(topic.name())).stream()
                 .filter(id -> !id.equals(topic.id()))
                 .toList();
     }
 
     public void removeFormerIds(Topic topic) {
-        remove(formerIds(topic).stream().map(id -> key("topic", topic.name(), id)));
+        remove(sizesOf(topic.name()), formerIds(topic));
     }
 
     public Set<String> queues() {
-        return log.below("queue").keySet();
+        return log.keys(QUEUES);
     }
 
     public boolean hasQueue(String queue) {
-        return log.get(key("queue", queue)) != null;
+        return log.get(QUEUES, queue) != null;
     }
 
     public void addQueues(Collection<String> queues) {
-        putAbsent(queues.stream().collect(Collectors.toMap(queue -> key("queue", queue), queue -> "")));
+        mark(QUEUES, queues);
     }
 
     public void addBindings(Collection<Topology.Binding> bindings) {
-        putAbsent(bindings.stream()
-                .collect(Collectors.toMap(
-                        each -> key("binding", each.exchange(), each.queue(), each.pattern()), each -> "")));
+        mark(BINDINGS, bindings);
     }
 
     /** Returns the patterns of a queue by topic. */
     public Map<String, Set<String>> bindingsOf(String queue) {
         var patterns = new TreeMap<String, Set<String>>();
-        for (var binding : log.below("binding").keySet()) {
-            var words = binding.split(" ", 3);
-            if (words.length == 3 && words[1].equals(queue))
-                patterns.computeIfAbsent(words[0], topic -> new TreeSet<>()).add(words[2]);
-        }
+        for (var binding : log.keys(BINDINGS))
+            if (binding.queue().equals(queue))
+                patterns.computeIfAbsent(binding.exchange(), topic -> new TreeSet<>())
+                        .add(binding.pattern());
         return patterns;
     }
 
     public boolean hasBinding(Topology.Binding binding) {
-        return log.get(key("binding", binding.exchange(), binding.queue(), binding.pattern())) != null;
+        return log.get(BINDINGS, binding) != null;
     }
 
     /** The start goes with the last pattern of a topic. It goes first, so that a second call can finish after a failure. */
     public void removeBinding(Topology.Binding binding) {
         var queue = binding.queue();
         var topic = binding.exchange();
-        var patterns = bindingsOf(queue).getOrDefault(topic, Set.of());
-        if (startedOn(queue, topic) != null && patterns.stream().allMatch(binding.pattern()::equals)) {
-            putAbsent(Map.of(key("unbound", queue, topic), ""));
+        if (startedOn(queue, topic) != null
+                && log.keys(patternsOf(queue, topic)).stream().allMatch(binding.pattern()::equals)) {
+            mark(unboundFrom(queue), List.of(topic));
             removeStart(queue, topic);
         }
-        remove(Stream.of(key("binding", binding.exchange(), binding.queue(), binding.pattern())));
+        remove(BINDINGS, List.of(binding));
     }
 
     /** Also removes the copies of the offsets. */
     private void removeStart(String queue, String topic) {
-        remove(Stream.concat(
-                Stream.of(key("start", queue, topic), key("mirrored", queue, topic)),
-                keysBelow("offset", queue, topic)));
+        var keys = log.storedKeys(offsetsOf(queue, topic));
+        keys.add(startsOf(queue).keyOf(topic));
+        keys.add(mirrorsOf(queue).keyOf(topic));
+        log.remove(keys);
     }
 
     /** Removes the queue's own entry last, so that a second call can finish after a failure. */
     public void removeQueue(String queue, String ownTopic) {
         for (var topic : topicsOf(queue)) removeStart(queue, topic);
-        for (var topic : log.below(key("unbound", queue)).keySet()) removeStart(queue, topic);
-        remove(keysBelow("unbound", queue));
-        remove(bindingsOf(queue).keySet().stream().flatMap(topic -> keysBelow("binding", topic, queue)));
-        remove(Stream.concat(keysBelow("lost", queue), keysBelow("topic", ownTopic)));
-        remove(Stream.of(key("compacted", queue), key("queue", queue)));
+        for (var topic : log.keys(unboundFrom(queue))) removeStart(queue, topic);
+        removeAll(unboundFrom(queue));
+        remove(
+                BINDINGS,
+                log.keys(BINDINGS).stream()
+                        .filter(each -> each.queue().equals(queue))
+                        .toList());
+        removeAll(StoredForm.lossesOf(queue));
+        removeAll(sizesOf(ownTopic));
+        log.remove(Set.of(COMPACTED.keyOf(queue), QUEUES.keyOf(queue)));
     }
 
-    private Stream<String> keysBelow(Object... words) {
-        var first = key(words);
-        return log.below(first).keySet().stream().map(rest -> key(first, rest));
+    private <K> void mark(Section<K, Mark> section, Collection<K> keys) {
+        log.putAbsent(section, keys.stream().collect(Collectors.toMap(key -> key, key -> Mark.SET)));
     }
 
-    private void remove(Stream<String> keys) {
-        log.remove(keys.collect(Collectors.toSet()));
+    private <K> void remove(Section<K, ?> section, Collection<K> keys) {
+        log.remove(keys.stream().map(section::keyOf).collect(Collectors.toSet()));
     }
 
-    private void putAbsent(Map<String, String> entries) {
-        var absent = new HashMap<>(entries);
-        absent.keySet().removeIf(key -> log.get(key) != null);
-        log.put(absent);
+    private void removeAll(Section<?, ?> section) {
+        log.remove(log.storedKeys(section));
     }
 
     /** Returns the bound topics of a queue. Bindings count only once the start is recorded. */
     public Set<String> topicsOf(String queue) {
-        return log.below(key("start", queue)).keySet();
+        return log.keys(startsOf(queue));
     }
 
     public boolean isBound(String queue, String topic, String routingKey) {
-        return log.below(key("binding", topic, queue)).keySet().stream()
-                .anyMatch(pattern -> matches(pattern, routingKey));
+        return log.keys(patternsOf(queue, topic)).stream().anyMatch(pattern -> matches(pattern, routingKey));
     }
 
     /** Returns whether any queue gets such a message. */
     public boolean routes(String topic, String routingKey) {
-        for (var binding : log.below(key("binding", topic)).keySet()) {
-            var words = words(binding);
-            if (matches(words.getLast(), routingKey) && startedOn(words.getFirst(), topic) != null) return true;
-        }
-        for (var temporary : log.below("temporary").values()) {
-            var words = words(temporary);
-            if (isOlder(temporary, RENEWAL.multipliedBy(3))) continue;
-            for (int i = 2; i + 1 < words.size(); i += 2)
-                if (words.get(i).equals(topic) && matches(words.get(i + 1), routingKey)) return true;
-        }
-        return false;
+        for (var binding : log.keys(bindingsOn(topic)))
+            if (matches(binding.pattern(), routingKey) && startedOn(binding.owner(), topic) != null) return true;
+        return log.all(TEMPORARIES).values().stream()
+                .filter(each -> !isOlder(each, RENEWAL.multipliedBy(3)))
+                .flatMap(each -> each.bindings().stream())
+                .anyMatch(binding -> binding.owner().equals(topic) && matches(binding.pattern(), routingKey));
     }
 
     public static boolean matches(String pattern, String routingKey) {
@@ -234,21 +222,22 @@ public final class Registry {
 
     /** Returns the id that the topic had when the queue was bound; null if it is not bound. */
     public @Nullable String startedOn(String queue, String topic) {
-        var start = log.get(key("start", queue, topic));
-        return start == null ? null : words(start).getFirst();
+        var start = log.get(startsOf(queue), topic);
+        return start == null ? null : start.topicId();
     }
 
     /** @param offsets a partition without one is read from its first record */
     public void start(String queue, Topic topic, Map<TopicPartition, Long> offsets) {
         // Members copy their offsets once more when they drop a topic.
-        if (wasUnbound(queue, topic)) remove(keysBelow("offset", queue, topic.name()));
-        var value = new StringBuilder(topic.id());
-        for (var partition : topic.partitions()) value.append(' ').append(offsets.getOrDefault(partition, 0L));
-        log.put(Map.of(key("start", queue, topic.name()), value.toString()));
+        if (wasUnbound(queue, topic)) removeAll(offsetsOf(queue, topic.name()));
+        var first = topic.partitions().stream()
+                .map(each -> offsets.getOrDefault(each, 0L))
+                .toList();
+        log.put(startsOf(queue), Map.of(topic.name(), new Start(topic.id(), first)));
     }
 
     private boolean wasUnbound(String queue, Topic topic) {
-        return log.get(key("unbound", queue, topic.name())) != null;
+        return log.get(unboundFrom(queue), topic.name()) != null;
     }
 
     /**
@@ -266,7 +255,7 @@ public final class Registry {
         }
         var checkpoint = Checkpoint.of(committed, topic);
         if (checkpoint != null || committed == null) return checkpoint;
-        if (topic.id().equals(log.get(key("mirrored", queue, topic.name())))) return Checkpoint.at(committed.offset());
+        if (topic.id().equals(log.get(mirrorsOf(queue), topic.name()))) return Checkpoint.at(committed.offset());
         // The start may be the end of the topic, and nothing shows that the group has read so far.
         return hasCopy(queue, topic, partition) ? null : Checkpoint.at(0);
     }
@@ -279,96 +268,77 @@ public final class Registry {
 
     /** Returns where a group without a committed offset goes on. */
     public long fallback(String queue, Topic topic, int partition) {
-        var copy = offsetsIn(key("offset", queue, topic.name(), partition), topic);
-        if (!copy.isEmpty()) return Long.parseLong(copy.getFirst());
-        var start = offsetsIn(key("start", queue, topic.name()), topic);
-        return partition < start.size() ? Long.parseLong(start.get(partition)) : 0;
+        var copy = offsetOf(queue, topic, partition);
+        if (copy != null) return copy.offset();
+        var start = log.get(startsOf(queue), topic.name());
+        if (start == null || !start.topicId().equals(topic.id())) return 0;
+        return partition < start.offsets().size() ? start.offsets().get(partition) : 0;
     }
 
     public boolean hasCopy(String queue, Topic topic, int partition) {
-        return !offsetsIn(key("offset", queue, topic.name(), partition), topic).isEmpty();
+        return offsetOf(queue, topic, partition) != null;
     }
 
-    private List<String> offsetsIn(String key, Topic topic) {
-        var words = words(Objects.requireNonNullElse(log.get(key), ""));
-        return words.getFirst().equals(topic.id()) ? words.subList(1, words.size()) : List.of();
+    private @Nullable Offset offsetOf(String queue, Topic topic, int partition) {
+        var copy = log.get(offsetsOf(queue, topic.name()), partition);
+        return copy != null && copy.topicId().equals(topic.id()) ? copy : null;
     }
 
     /** Copies a committed offset without waiting, because Kafka forgets those of a group without members. */
     public void copy(String queue, Topic topic, int partition, Copy copy) {
         log.writeLater(
-                key("offset", queue, topic.name(), partition),
-                key(topic.id(), copy.offset(), copy.time(), copy.isLast() ? "last" : "open"));
+                offsetsOf(queue, topic.name()),
+                partition,
+                new Offset(topic.id(), copy.offset(), copy.time(), copy.isLast()));
     }
 
     /** Returns null if no member has copied its offset, or only one of preview 4. */
     public @Nullable Copy copyOf(String queue, Topic topic, int partition) {
-        var words = offsetsIn(key("offset", queue, topic.name(), partition), topic);
-        if (words.size() < 3) return null;
-        return new Copy(
-                Long.parseLong(words.get(0)),
-                Instant.parse(words.get(1)),
-                words.get(2).equals("last"));
+        var copy = offsetOf(queue, topic, partition);
+        return copy == null || copy.time() == null ? null : new Copy(copy.offset(), copy.time(), copy.isLast());
     }
 
     /** Sets the copy of an offset, and waits until it is stored. */
     public void moveCopy(String queue, Topic topic, int partition, long offset) {
-        log.put(Map.of(key("offset", queue, topic.name(), partition), key(topic.id(), offset)));
+        log.put(offsetsOf(queue, topic.name()), Map.of(partition, new Offset(topic.id(), offset, null, false)));
     }
 
     /** @param count 0 if it is unknown */
     public void lost(String queue, TopicPartition partition, long offset, long count) {
-        log.put(Map.of(key("lost", queue, partition.topic(), partition.partition(), offset), Long.toString(count)));
+        log.put(StoredForm.lossesOf(queue), Map.of(new Gap(partition, offset), count));
     }
 
     /** Returns the number of lost records in each gap; 0 if it is unknown. */
     public Map<Gap, Long> lossesOf(String queue) {
-        var losses = new HashMap<Gap, Long>();
-        log.below(key("lost", queue)).forEach((key, count) -> {
-            var words = words(key);
-            var partition = new TopicPartition(words.get(0), Integer.parseInt(words.get(1)));
-            losses.put(new Gap(partition, Long.parseLong(words.get(2))), Long.parseLong(count));
-        });
-        return losses;
+        return log.all(StoredForm.lossesOf(queue));
     }
 
     public void removeLosses(String queue, Set<Gap> gaps) {
-        remove(gaps.stream()
-                .map(gap -> key(
-                        "lost", queue, gap.partition().topic(), gap.partition().partition(), gap.offset())));
+        remove(StoredForm.lossesOf(queue), gaps);
     }
 
     /** Returns the topic for the messages to a temporary queue; null if the queue has ended. */
     public @Nullable String topicOfTemporary(String address) {
-        var temporary = log.get(key("temporary", address));
-        return temporary == null ? null : words(temporary).get(1);
+        var temporary = log.get(TEMPORARIES, address);
+        return temporary == null ? null : temporary.topic();
     }
 
     /** Also removes the queues of processes that were killed long ago. */
     public void renewTemporary(String address, String topic, Set<Topology.Binding> bindings) {
-        var value = new StringBuilder(key(Instant.now(), topic));
-        for (var binding : bindings) value.append(' ').append(key(binding.exchange(), binding.pattern()));
-        log.put(Map.of(key("temporary", address), value.toString()));
-        log.below("temporary").forEach((other, temporary) -> {
+        var bound = bindings.stream()
+                .map(each -> new Bound(each.exchange(), each.pattern()))
+                .toList();
+        log.put(TEMPORARIES, Map.of(address, new Temporary(Instant.now(), topic, bound)));
+        log.all(TEMPORARIES).forEach((other, temporary) -> {
             if (isOlder(temporary, Duration.ofDays(1))) endTemporary(other);
         });
     }
 
     public void endTemporary(String address) {
-        log.writeLater(key("temporary", address), null);
+        log.writeLater(TEMPORARIES, address, null);
     }
 
-    private static boolean isOlder(String temporary, Duration age) {
-        return Instant.parse(words(temporary).getFirst()).plus(age).isBefore(Instant.now());
-    }
-
-    private static String key(Object... words) {
-        var key = new StringJoiner(" ");
-        for (var word : words) key.add(word.toString());
-        return key.toString();
-    }
-
-    private static List<String> words(String text) {
-        return List.of(text.split(" ", -1));
+    private static boolean isOlder(Temporary temporary, Duration age) {
+        return temporary.renewedAt().plus(age).isBefore(Instant.now());
     }
 }

@@ -1,14 +1,14 @@
 package dev.tidings.kafka.internal.registry;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
-/** A sorted map of texts, in the shared topic or in a table. Calls throw {@link KafkaException}. Thread-safe. */
+/** The entries of the registry, in the shared topic or in a table. Calls throw {@link KafkaException}. Thread-safe. */
 public final class RegistryLog {
 
     private final RegistryTopic topic;
@@ -37,20 +37,21 @@ public final class RegistryLog {
         return place instanceof RegistryTopic;
     }
 
-    public @Nullable String get(String key) {
-        return place.entries().get(key);
+    public <K, V> @Nullable V get(Section<K, V> section, K key) {
+        return section.get(place.entries(), key);
     }
 
-    public Map<String, String> below(String words) {
-        return below(words, place.entries());
+    public <K, V> Map<K, V> all(Section<K, V> section) {
+        return section.allIn(place.entries());
     }
 
-    /** Returns the entries whose keys begin with these words, by the rest of their keys. */
-    static Map<String, String> below(String words, NavigableMap<String, String> entries) {
-        var found = new LinkedHashMap<String, String>();
-        entries.subMap(words + " ", words + "!")
-                .forEach((key, value) -> found.put(key.substring(words.length() + 1), value));
-        return found;
+    <K> Set<K> keys(Section<K, ?> section) {
+        return section.keysIn(place.entries());
+    }
+
+    /** Returns the keys for {@link #remove}. */
+    Set<String> storedKeys(Section<?, ?> section) {
+        return new HashSet<>(section.storedIn(place.entries()).keySet());
     }
 
     /** Reads all that was written before this call. */
@@ -66,17 +67,25 @@ public final class RegistryLog {
     }
 
     /** Writes entries, and returns when they can be read here. */
-    public void put(Map<String, String> more) {
-        if (!more.isEmpty()) place.write(more, Set.of());
+    public <K, V> void put(Section<K, V> section, Map<K, V> entries) {
+        if (!entries.isEmpty()) place.write(section.stored(entries), Set.of());
+    }
+
+    <K, V> void putAbsent(Section<K, V> section, Map<K, V> entries) {
+        var absent = new HashMap<>(entries);
+        absent.keySet().removeIf(key -> place.entries().containsKey(section.keyOf(key)));
+        put(section, absent);
+    }
+
+    /** @see RegistryPlace#writeLater */
+    <K, V> void writeLater(Section<K, V> section, K key, @Nullable V value) {
+        place.writeLater(
+                section.keyOf(key),
+                value == null ? null : section.values().write().apply(value));
     }
 
     void remove(Set<String> keys) {
         place.write(Map.of(), keys);
-    }
-
-    /** @see RegistryPlace#writeLater */
-    void writeLater(String key, @Nullable String value) {
-        place.writeLater(key, value);
     }
 
     public void close() {
