@@ -7,6 +7,7 @@ import dev.tidings.CircuitBreaker.State;
 import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.pipeline.Handling;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -153,7 +154,7 @@ public final class BreakerGate {
     }
 
     /** Allows one attempt, and is closed when the attempt has ended. The breaker hears one result. Thread-safe. */
-    public static final class Permit implements AutoCloseable {
+    public static final class Permit implements Handling.Guard, AutoCloseable {
 
         /** The permit without a breaker. */
         public static final Permit FREE = new Permit(null, null, false);
@@ -193,7 +194,7 @@ public final class BreakerGate {
             return breaker != null && failure != null && breaker.suspectsOutage(failure, sinceLastFailure);
         }
 
-        /** Returns a handler that reports its success or failure to the breaker. */
+        @Override
         public <T> MessageHandler<T> around(MessageHandler<T> handler) {
             return breaker == null
                     ? handler
@@ -203,7 +204,7 @@ public final class BreakerGate {
                     });
         }
 
-        /** As {@link #around}, for a command handler. */
+        @Override
         public <C, R> CommandHandler<C, R> aroundAnswering(CommandHandler<C, R> handler) {
             return breaker == null ? handler : (message, tx) -> tell(breaker, () -> handler.on(message, tx));
         }

@@ -35,6 +35,9 @@ public record BareRules(
 
     public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false, false, Set.of());
 
+    /** The type of a foreign record without a value. */
+    static final String TOMBSTONE_TYPE = "kafka.tombstone";
+
     static final String ANY_TYPE = "";
 
     public BareRules {
@@ -70,7 +73,7 @@ public record BareRules(
     public boolean usePositions(Set<RoutePattern> patterns) {
         return Place.messageId().equals(id)
                 || patterns.stream()
-                        .anyMatch(each -> type != null || each.pattern().equals(ForeignRecords.TOMBSTONE_TYPE));
+                        .anyMatch(each -> type != null || each.pattern().equals(TOMBSTONE_TYPE));
     }
 
     public BareRules always() {

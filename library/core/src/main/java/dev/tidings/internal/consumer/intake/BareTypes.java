@@ -96,7 +96,7 @@ final class BareTypes {
         var all = names.entrySet().stream()
                 .filter(each -> each.getKey().exchange().equals(route.exchange()))
                 .map(Map.Entry::getValue)
-                .filter(name -> !name.equals(ForeignRecords.TOMBSTONE_TYPE))
+                .filter(name -> !name.equals(BareRules.TOMBSTONE_TYPE))
                 .filter(name -> !inherited.contains(name)
                         || ownKeysOn(route.exchange()).findAny().isEmpty())
                 .sorted()

@@ -1,5 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
+import static dev.tidings.internal.consumer.intake.BareRules.TOMBSTONE_TYPE;
+
 import dev.tidings.AttributeRules;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
@@ -28,8 +30,6 @@ public final class ForeignRecords {
 
     /** Marks a record without a value. */
     public static final String TOMBSTONE = "kafka-tombstone";
-
-    static final String TOMBSTONE_TYPE = "kafka.tombstone";
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,13 @@ public final class HandledTypes {
 
     private final Map<String, MessageTypes> byExchange = new HashMap<>();
     private final MessageTypes fromOtherExchanges;
+
+    /** A message that remembers whether it is for another version. */
+    public interface Asked {
+        IncomingMessage incoming();
+
+        boolean isForOtherVersion(BooleanSupplier question);
+    }
 
     /** @throws ConfigurationException if a message would have two handlers, or a type lacks its handler's exchange */
     public HandledTypes(String queue, MessageTypes known, Collection<HandlerKey> keys, ExchangePast past) {
@@ -98,7 +106,7 @@ public final class HandledTypes {
     }
 
     /** Returns whether the message's exchange is undeclared here, and has its own handler in another version. */
-    boolean isForOtherVersion(String typeName, InboundMessage message) {
+    boolean isForOtherVersion(String typeName, Asked message) {
         var type = types.named(typeName);
         var exchange = Route.of(message.incoming()).exchange();
         if (exchange.isEmpty() || (type != null && type.exchanges().contains(exchange))) return false;
@@ -107,7 +115,7 @@ public final class HandledTypes {
 
     /** Returns the message's exchange if that sets it apart from those of its type's first exchange, or else null. */
     @Nullable
-    String otherExchangeOf(String typeName, InboundMessage message) {
+    String otherExchangeOf(String typeName, Asked message) {
         var type = types.named(typeName);
         var exchange = Route.of(message.incoming()).exchange();
         if (isForOtherVersion(typeName, message)) return exchange;

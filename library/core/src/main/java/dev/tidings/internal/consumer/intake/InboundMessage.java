@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A message to handle now: the broker delivered it, or it came back from the store. Used by one thread at a time. */
-public abstract sealed class InboundMessage {
+public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
     private final MessageReader reader;
     private @Nullable Content content;
@@ -35,6 +35,7 @@ public abstract sealed class InboundMessage {
     }
 
     /** Returns the message in bytes. */
+    @Override
     public abstract IncomingMessage incoming();
 
     /** Returns whether it can still be settled here. If not, the broker delivers it again. */
@@ -110,7 +111,8 @@ public abstract sealed class InboundMessage {
     }
 
     /** A yes lasts for this delivery, because the source of a bare message depends on it. */
-    final boolean isForOtherVersion(BooleanSupplier question) {
+    @Override
+    public final boolean isForOtherVersion(BooleanSupplier question) {
         if (!isForOtherVersion) isForOtherVersion = question.getAsBoolean();
         return isForOtherVersion;
     }

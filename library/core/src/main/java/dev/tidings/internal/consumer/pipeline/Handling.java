@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.BatchHandler;
 import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
-import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
@@ -62,10 +61,17 @@ public final class Handling {
         }
     }
 
+    /** The permit of a circuit breaker, which hears how the application's code has ended. */
+    public interface Guard {
+        <T> MessageHandler<T> around(MessageHandler<T> handler);
+
+        <C, R> CommandHandler<C, R> aroundAnswering(CommandHandler<C, R> handler);
+    }
+
     /** Creates the handler for one attempt. The circuit breaker sees only the application's own code. */
     interface Guarded {
         /** @param incoming the message in bytes, with the address for its reply */
-        MessageHandler<?> by(BreakerGate.Permit permit, IncomingMessage incoming);
+        MessageHandler<?> by(Guard permit, IncomingMessage incoming);
     }
 
     /** @param replies null if nothing is answered */
