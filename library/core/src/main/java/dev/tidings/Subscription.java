@@ -1,6 +1,6 @@
 package dev.tidings;
 
-import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.subscription.QueueSubscription;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Set;

@@ -3,8 +3,8 @@ package dev.tidings.internal.change;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.QueueIdentity;
-import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.subscription.QueueIdentity;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.store.ServiceRecords;
 import java.net.URI;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package dev.tidings.internal.change;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.store.Store;

@@ -4,7 +4,7 @@ import dev.tidings.Limits;
 import dev.tidings.internal.consumer.intake.HeldDeliveries;
 import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.WayBack;
-import dev.tidings.internal.consumer.pipeline.OtherVersionException;
+import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.MessageFormat;

@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer;
 
 import dev.tidings.Subscription;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageContracts;
 import dev.tidings.spi.MessageFormat;

@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer;
 
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import java.util.concurrent.locks.ReentrantLock;

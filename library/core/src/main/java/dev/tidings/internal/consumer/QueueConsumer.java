@@ -17,6 +17,7 @@ import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.monitoring.ConsumerState;
 import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.monitoring.LastEmpty;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Claimed;

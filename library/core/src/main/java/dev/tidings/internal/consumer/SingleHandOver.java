@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.consumer.intake.HeldDeliveries;
 import dev.tidings.internal.consumer.intake.WayBack;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import java.util.List;
 import java.util.function.Function;

@@ -3,8 +3,8 @@ package dev.tidings.internal.description;
 import static java.util.Comparator.comparing;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.QueueSubscription;
 import dev.tidings.internal.saga.SagaOutline;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;

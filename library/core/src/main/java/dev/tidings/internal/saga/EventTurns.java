@@ -2,8 +2,8 @@ package dev.tidings.internal.saga;
 
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
-import dev.tidings.internal.consumer.pipeline.Bookkeeper;
 import dev.tidings.internal.consumer.pipeline.JointHandler;
+import dev.tidings.internal.handler.Bookkeeper;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;

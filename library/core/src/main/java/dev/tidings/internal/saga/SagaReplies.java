@@ -6,7 +6,7 @@ import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
-import dev.tidings.internal.consumer.pipeline.KeptContext;
+import dev.tidings.internal.handler.KeptContext;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.Saga;

@@ -2,7 +2,7 @@ package dev.tidings.internal.saga;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.consumer.pipeline.NothingToUndo;
+import dev.tidings.internal.handler.NothingToUndo;
 import dev.tidings.internal.saga.Node.CommandStep;
 import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.internal.saga.StepState.Active;

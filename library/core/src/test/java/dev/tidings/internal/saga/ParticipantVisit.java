@@ -3,7 +3,7 @@ package dev.tidings.internal.saga;
 import dev.tidings.Command;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
-import dev.tidings.internal.consumer.pipeline.Answering;
+import dev.tidings.internal.handler.Answering;
 import dev.tidings.internal.publish.NoTransaction;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.saga.Situation.Mail;

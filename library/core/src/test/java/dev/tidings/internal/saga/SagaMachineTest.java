@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tidings.Backoff;
 import dev.tidings.ConfigurationException;
-import dev.tidings.internal.consumer.pipeline.NothingToUndo;
+import dev.tidings.internal.handler.NothingToUndo;
 import dev.tidings.internal.publish.NoTransaction;
 import dev.tidings.internal.saga.SagaEvent.Sent;
 import dev.tidings.internal.saga.Trip.BookGuide;

@@ -5,7 +5,7 @@ import static java.util.Comparator.comparing;
 import dev.tidings.cli.text.Table;
 import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.Readability;
-import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.operations.contract.EarlierRelease;
 import dev.tidings.postgres.StoreInspection;
 import dev.tidings.spi.store.Announcements.Announcement;

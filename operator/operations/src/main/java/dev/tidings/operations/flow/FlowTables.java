@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.tidings.Pauses.Pause;
-import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;

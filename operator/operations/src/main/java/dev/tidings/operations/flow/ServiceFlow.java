@@ -1,7 +1,7 @@
 package dev.tidings.operations.flow;
 
 import dev.tidings.Pauses.Pause;
-import dev.tidings.internal.consumer.intake.RoutePattern;
+import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.internal.text.KeyPattern;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.tidings.CircuitBreaker.State;
 import dev.tidings.CommandHandler;
 import dev.tidings.MessageHandler;
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.pipeline.Handling;
+import dev.tidings.internal.handler.Handling;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -2,7 +2,7 @@ package dev.tidings.internal.consumer.failure;
 
 import dev.tidings.RetryAfter;
 import dev.tidings.internal.consumer.pipeline.Attempt;
-import dev.tidings.internal.consumer.pipeline.OtherVersionException;
+import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.text.HiddenTexts;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;

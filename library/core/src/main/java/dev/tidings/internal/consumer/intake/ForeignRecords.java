@@ -1,6 +1,6 @@
 package dev.tidings.internal.consumer.intake;
 
-import static dev.tidings.internal.consumer.intake.BareRules.TOMBSTONE_TYPE;
+import static dev.tidings.internal.subscription.BareRules.TOMBSTONE_TYPE;
 
 import dev.tidings.AttributeRules;
 import dev.tidings.Message;

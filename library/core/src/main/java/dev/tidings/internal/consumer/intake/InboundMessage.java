@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.Message;
 import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.publish.Copy;
+import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;

@@ -5,6 +5,8 @@ import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.subscription.ExchangePast;
+import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;

@@ -3,6 +3,8 @@ package dev.tidings.internal.consumer.intake;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.RawData;
+import dev.tidings.internal.subscription.Route;
+import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import java.util.Collection;

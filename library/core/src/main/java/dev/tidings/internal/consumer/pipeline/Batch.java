@@ -11,6 +11,7 @@ import dev.tidings.internal.consumer.intake.Content;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
+import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.UnitOfWork;

@@ -13,6 +13,7 @@ import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.StoredCopies;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
+import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.recurring.TickTurns;

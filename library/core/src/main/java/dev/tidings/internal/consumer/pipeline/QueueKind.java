@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.pipeline;
 
 import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.InboundMessage;
+import dev.tidings.internal.handler.Bookkeeper;
 import dev.tidings.spi.Environment;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

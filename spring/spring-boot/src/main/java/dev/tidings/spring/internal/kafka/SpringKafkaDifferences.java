@@ -1,7 +1,7 @@
 package dev.tidings.spring.internal.kafka;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package dev.tidings.spring.internal.messaging;
 import static java.util.Comparator.comparing;
 
 import dev.tidings.Command;
-import dev.tidings.internal.consumer.Subtypes;
+import dev.tidings.internal.subscription.Subtypes;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageType.Kind;
 import dev.tidings.spi.MessageTypes;

@@ -1,6 +1,6 @@
 package dev.tidings.spring.internal.messaging;
 
-import dev.tidings.internal.consumer.QueueIdentity;
+import dev.tidings.internal.subscription.QueueIdentity;
 import dev.tidings.spring.Subscribe;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;

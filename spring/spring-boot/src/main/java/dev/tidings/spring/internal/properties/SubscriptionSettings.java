@@ -5,7 +5,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.subscription.QueueSubscription;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.tidings.spring.internal.properties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.consumer.QueueSubscription;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spring.TidingsAutoConfiguration;

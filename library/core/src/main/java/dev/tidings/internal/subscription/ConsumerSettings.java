@@ -1,0 +1,127 @@
+package dev.tidings.internal.subscription;
+
+import dev.tidings.CircuitBreaker;
+import dev.tidings.ConfigurationException;
+import dev.tidings.Ordering;
+import dev.tidings.Subscription;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a subscription handles its messages. {@link QueueSubscription} checks the values.
+ *
+ * @param perSecond 0 for no limit
+ * @param ageBudget null for none
+ * @param timeout null for none
+ * @param batch 0 for the default
+ * @param retry null for the default
+ * @param isOwn whether an engine of Tidings has declared the queue
+ */
+record ConsumerSettings(
+        int concurrency,
+        int perSecond,
+        @Nullable Duration ageBudget,
+        @Nullable Duration timeout,
+        boolean once,
+        int batch,
+        @Nullable RetryPolicy retry,
+        Ordering ordering,
+        @Nullable CircuitBreaker breaker,
+        BareRules bare,
+        boolean isOwn) {
+
+    static final ConsumerSettings DEFAULT = new ConsumerSettings(
+            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, Ordering.NONE, null, BareRules.NONE, false);
+
+    ConsumerSettings concurrency(int concurrency) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings perSecond(int perSecond) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings ageBudget(Duration ageBudget) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings timeout(Duration timeout) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings atLeastOnce() {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings batch(int batch) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings retry(RetryPolicy retry) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings ordering(Ordering ordering) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings breaker(CircuitBreaker breaker) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings bare(BareRules bare) {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+    }
+
+    ConsumerSettings own() {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, true);
+    }
+
+    RetryPolicy policy() {
+        return retry == null ? RetryPolicy.DEFAULT : retry;
+    }
+
+    /** Returns the stricter of each setting. */
+    ConsumerSettings and(ConsumerSettings other, String queue) {
+        if (retry != null && other.retry() != null && !retry.equals(other.retry()))
+            throw conflict(queue, "two subscriptions set different retries. Set them in one place.");
+        if (breaker != null && other.breaker() != null && !breaker.equals(other.breaker()))
+            throw conflict(queue, "two subscriptions set different circuit breakers. Set it in one place.");
+        return new ConsumerSettings(
+                Math.min(concurrency, other.concurrency()),
+                lowerRate(perSecond, other.perSecond()),
+                shorter(ageBudget, other.ageBudget()),
+                shorter(timeout, other.timeout()),
+                once || other.once(),
+                Math.min(batch, other.batch()),
+                retry == null ? other.retry() : retry,
+                ordering.compareTo(other.ordering()) > 0 ? ordering : other.ordering(),
+                breaker == null ? other.breaker() : breaker,
+                bare.and(other.bare(), queue),
+                false);
+    }
+
+    private static int lowerRate(int one, int other) {
+        return one == 0 || other == 0 ? Math.max(one, other) : Math.min(one, other);
+    }
+
+    private static @Nullable Duration shorter(@Nullable Duration one, @Nullable Duration other) {
+        if (one == null || other == null) return one == null ? other : one;
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    private static ConfigurationException conflict(String queue, String why) {
+        return new ConfigurationException("Subscription " + queue + ": " + why);
+    }
+}

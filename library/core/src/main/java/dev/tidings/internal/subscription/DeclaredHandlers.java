@@ -1,0 +1,84 @@
+package dev.tidings.internal.subscription;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.BatchHandler;
+import dev.tidings.MessageHandler;
+import dev.tidings.internal.handler.AllowedReplies;
+import dev.tidings.internal.handler.Handling;
+import dev.tidings.internal.handler.NothingToUndo;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The handlers of one subscription, for types and for patterns. */
+public record DeclaredHandlers(Map<HandlerKey, Handling> byType, PatternHandlings byPattern) {
+
+    static final DeclaredHandlers NONE = new DeclaredHandlers(Map.of(), PatternHandlings.NONE);
+
+    public DeclaredHandlers {
+        byType = Map.copyOf(byType);
+    }
+
+    Handling of(HandlerKey key) {
+        return requireNonNull(byType.get(key));
+    }
+
+    DeclaredHandlers with(HandlerKey key, Handling handling) {
+        var more = new LinkedHashMap<>(byType);
+        more.put(key, handling);
+        return new DeclaredHandlers(more, byPattern);
+    }
+
+    DeclaredHandlers with(String queue, RoutePattern pattern, Handling handling) {
+        return new DeclaredHandlers(byType, byPattern.with(queue, pattern, handling));
+    }
+
+    DeclaredHandlers and(String queue, PatternHandlings more) {
+        return new DeclaredHandlers(byType, byPattern.and(queue, more));
+    }
+
+    DeclaredHandlers replacing(Handling old, Handling next) {
+        var all = new LinkedHashMap<>(byType);
+        all.replaceAll((key, each) -> each.equals(old) ? next : each);
+        return new DeclaredHandlers(all, byPattern);
+    }
+
+    DeclaredHandlers around(
+            UnaryOperator<MessageHandler<?>> wrapping, @Nullable UnaryOperator<BatchHandler<?>> ofLists) {
+        var wrapped = new LinkedHashMap<HandlerKey, Handling>();
+        byType.forEach((key, handling) -> wrapped.put(key, handling.around(wrapping, ofLists)));
+        return new DeclaredHandlers(wrapped, byPattern.around(wrapping));
+    }
+
+    Map<HandlerKey, Handling> replyingTo(AllowedReplies replies) {
+        var replying = new LinkedHashMap<HandlerKey, Handling>();
+        var shared = new IdentityHashMap<Handling, Handling>(); // by a parent and its subtypes
+        byType.forEach((key, handling) ->
+                replying.put(key, shared.computeIfAbsent(handling, each -> each.replyingTo(replies))));
+        return replying;
+    }
+
+    Set<Class<?>> answers() {
+        var all = new LinkedHashSet<Class<?>>();
+        for (var handling : byType.values()) if (handling.replies() != null) all.add(handling.replies());
+        if (!all.isEmpty()) all.add(NothingToUndo.class);
+        return all;
+    }
+
+    public boolean takesLists() {
+        return byType.values().stream().anyMatch(Handling::takesLists);
+    }
+
+    boolean takesSingleMessages() {
+        return !byPattern.patterns().isEmpty() || !byType.values().stream().allMatch(Handling::takesLists);
+    }
+
+    boolean hasIntents() {
+        return byType.values().stream().anyMatch(Handling::intends);
+    }
+}
