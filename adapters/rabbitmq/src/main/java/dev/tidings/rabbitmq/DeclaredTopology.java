@@ -7,7 +7,7 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
-import dev.tidings.internal.change.Removal;
+import dev.tidings.internal.ports.Removal;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.BrokerCondition;
 import dev.tidings.internal.background.FaultLog;
-import dev.tidings.internal.sharing.ReaderTag;
+import dev.tidings.internal.ports.ReaderTag;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.tidings.simulation;
 
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.Store;

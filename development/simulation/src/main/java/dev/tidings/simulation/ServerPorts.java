@@ -1,7 +1,7 @@
 package dev.tidings.simulation;
 
 import dev.tidings.eventstore.Projections;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.DueWork;
 import dev.tidings.spi.store.EventLog;

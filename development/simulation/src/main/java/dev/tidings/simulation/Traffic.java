@@ -2,8 +2,8 @@ package dev.tidings.simulation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.outbox.Reservation;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.OutboxRecord;

@@ -1,7 +1,7 @@
 package dev.tidings.simulation;
 
-import dev.tidings.internal.outbox.Reservation;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.testkit.internal.simulation.Wiring;
 import java.sql.Connection;

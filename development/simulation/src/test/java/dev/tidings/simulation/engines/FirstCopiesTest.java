@@ -7,7 +7,7 @@ import dev.tidings.Backoff;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.Subscription;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.simulation.engines.Stage.BellPressed;

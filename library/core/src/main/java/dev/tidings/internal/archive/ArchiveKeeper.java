@@ -3,6 +3,8 @@ package dev.tidings.internal.archive;
 import dev.tidings.ConfigurationException;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.ports.ArchiveRecords;
+import dev.tidings.internal.ports.ArchiveSettings;
 import dev.tidings.internal.text.LogText;
 import java.net.URI;
 import java.time.Duration;

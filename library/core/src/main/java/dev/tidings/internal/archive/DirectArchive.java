@@ -1,7 +1,8 @@
 package dev.tidings.internal.archive;
 
-import dev.tidings.internal.archive.ArchiveRecords.Direct;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.ports.ArchiveRecords;
+import dev.tidings.internal.ports.ArchiveRecords.Direct;
 import dev.tidings.internal.publish.DirectSends;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.PendingMessage;

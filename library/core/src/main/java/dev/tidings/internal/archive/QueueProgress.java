@@ -2,9 +2,10 @@ package dev.tidings.internal.archive;
 
 import dev.tidings.BrokerStatus;
 import dev.tidings.Subscription;
-import dev.tidings.internal.archive.ArchiveRecords.Evidence;
-import dev.tidings.internal.archive.ArchiveRecords.Progress;
 import dev.tidings.internal.monitoring.ConsumerState;
+import dev.tidings.internal.ports.ArchiveRecords;
+import dev.tidings.internal.ports.ArchiveRecords.Evidence;
+import dev.tidings.internal.ports.ArchiveRecords.Progress;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;

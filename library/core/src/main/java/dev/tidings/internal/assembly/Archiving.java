@@ -2,10 +2,10 @@ package dev.tidings.internal.assembly;
 
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.archive.ArchiveKeeper;
-import dev.tidings.internal.archive.ArchiveRecords;
 import dev.tidings.internal.archive.DirectArchive;
 import dev.tidings.internal.archive.QueueProgress;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.ports.ArchiveRecords;
 import dev.tidings.internal.transaction.Messaging;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Store;

@@ -22,7 +22,7 @@ import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.ObservedBroker;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.personal.KeyedFormat;
-import dev.tidings.internal.publish.DeclaredTypes;
+import dev.tidings.internal.ports.DeclaredTypes;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.publish.UnroutedEvents;

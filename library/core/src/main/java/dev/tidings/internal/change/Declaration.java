@@ -3,6 +3,7 @@ package dev.tidings.internal.change;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Subscription;
+import dev.tidings.internal.ports.Route;
 import dev.tidings.internal.subscription.QueueIdentity;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.store.ServiceRecords;

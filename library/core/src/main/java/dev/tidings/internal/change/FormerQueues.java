@@ -3,6 +3,7 @@ package dev.tidings.internal.change;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
 import dev.tidings.TidingsException;
+import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.QueueDepth;

@@ -1,6 +1,7 @@
 package dev.tidings.internal.change;
 
-import dev.tidings.internal.change.ServicePast.Recorded;
+import dev.tidings.internal.ports.Route;
+import dev.tidings.internal.ports.ServicePast.Recorded;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,11 @@ package dev.tidings.internal.change;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.change.ServicePast.Recorded;
 import dev.tidings.internal.consumer.Inlet;
+import dev.tidings.internal.ports.ChangeRecords;
+import dev.tidings.internal.ports.Route;
+import dev.tidings.internal.ports.ServicePast;
+import dev.tidings.internal.ports.ServicePast.Recorded;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.util.HashMap;

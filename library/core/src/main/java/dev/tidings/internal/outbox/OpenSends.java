@@ -1,7 +1,9 @@
 package dev.tidings.internal.outbox;
 
 import dev.tidings.RelaySettings;
-import dev.tidings.internal.outbox.Reservation.Purpose;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.Reservation.Purpose;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.publish.PublishStrategy.Commit;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Environment;

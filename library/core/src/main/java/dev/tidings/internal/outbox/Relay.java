@@ -8,6 +8,8 @@ import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.IdlePoll;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;

@@ -1,9 +1,11 @@
 package dev.tidings.internal.outbox;
 
-import dev.tidings.internal.outbox.ReservingOutbox.Found;
-import dev.tidings.internal.outbox.ReservingOutbox.State;
+import dev.tidings.internal.ports.LocalDelivery;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.ReservingOutbox;
+import dev.tidings.internal.ports.ReservingOutbox.Found;
+import dev.tidings.internal.ports.ReservingOutbox.State;
 import dev.tidings.internal.publish.Copy;
-import dev.tidings.internal.publish.LocalDelivery;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Outbox;

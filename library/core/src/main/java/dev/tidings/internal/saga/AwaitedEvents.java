@@ -6,6 +6,7 @@ import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
+import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.saga.WaitSignal.Spread;
 import dev.tidings.internal.saga.WaitSignal.TimeIsUp;

@@ -3,6 +3,7 @@ package dev.tidings.internal.saga;
 import dev.tidings.Message;
 import dev.tidings.Transaction;
 import dev.tidings.internal.handler.OtherVersionException;
+import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.store.SagaStore.Definition;
 import dev.tidings.spi.store.SagaWaits.Event;

@@ -1,6 +1,7 @@
 package dev.tidings.internal.saga;
 
-import dev.tidings.internal.saga.VersionedWaits.Version;
+import dev.tidings.internal.ports.VersionedWaits;
+import dev.tidings.internal.ports.VersionedWaits.Version;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.store.SagaWaits;

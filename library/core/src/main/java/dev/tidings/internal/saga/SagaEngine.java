@@ -9,6 +9,7 @@ import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.monitoring.HandlerWatch;
+import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.transaction.UnitOfWork;

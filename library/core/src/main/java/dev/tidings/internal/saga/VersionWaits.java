@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
+import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.saga.Node.WaitStep;
 import dev.tidings.internal.subscription.Subtypes;
 import dev.tidings.saga.Saga;

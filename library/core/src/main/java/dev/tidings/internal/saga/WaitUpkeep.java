@@ -1,5 +1,6 @@
 package dev.tidings.internal.saga;
 
+import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.Saga;

@@ -5,7 +5,8 @@ import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.Place;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.Backlog;
 import dev.tidings.spi.store.Lane;

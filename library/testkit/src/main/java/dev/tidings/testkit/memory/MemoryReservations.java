@@ -1,7 +1,7 @@
 package dev.tidings.testkit.memory;
 
-import dev.tidings.internal.outbox.Reservation;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.PendingMessage;
 import java.sql.Connection;

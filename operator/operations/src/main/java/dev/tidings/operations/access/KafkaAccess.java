@@ -6,7 +6,7 @@ import static dev.tidings.operations.access.EnvironmentVariables.KAFKA_SERVERS;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.internal.change.BrokerNotes;
+import dev.tidings.internal.ports.BrokerNotes;
 import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.operations.Service;

@@ -1,6 +1,6 @@
 package dev.tidings.operations.archive;
 
-import dev.tidings.internal.archive.ArchiveRecords.Evidence;
+import dev.tidings.internal.ports.ArchiveRecords.Evidence;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.ByIndex;

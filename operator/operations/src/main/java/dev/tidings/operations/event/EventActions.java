@@ -3,7 +3,7 @@ package dev.tidings.operations.event;
 import dev.tidings.eventstore.Projections.Differences;
 import dev.tidings.eventstore.StreamId;
 import dev.tidings.eventstore.SwitchResult;
-import dev.tidings.internal.eventstore.JoinedSwitch;
+import dev.tidings.internal.ports.JoinedSwitch;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;

@@ -2,7 +2,7 @@ package dev.tidings.operations.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.BrokerAccess;
 import dev.tidings.operations.access.DatabaseAccess;

@@ -1,7 +1,7 @@
 package dev.tidings.kafka.internal.admin;
 
-import dev.tidings.internal.change.BrokerNotes;
-import dev.tidings.internal.change.QueueAdmin;
+import dev.tidings.internal.ports.BrokerNotes;
+import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.kafka.internal.KafkaOperations;
 import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.cluster.Cluster;
@@ -10,7 +10,9 @@ import dev.tidings.kafka.internal.cluster.Losses;
 import dev.tidings.kafka.internal.cluster.Supervisor;
 import dev.tidings.kafka.internal.cluster.Survey;
 import dev.tidings.kafka.internal.registry.Registry;
+import dev.tidings.saga.Outcome;
 import dev.tidings.spi.Topology;
+import dev.tidings.spi.store.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

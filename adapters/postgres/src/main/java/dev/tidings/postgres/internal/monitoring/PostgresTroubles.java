@@ -1,7 +1,7 @@
 package dev.tidings.postgres.internal.monitoring;
 
 import dev.tidings.Trouble;
-import dev.tidings.internal.sharing.StoreInstances;
+import dev.tidings.internal.ports.StoreInstances;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.StoredText;

@@ -3,8 +3,8 @@ package dev.tidings.postgres.internal.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Correlation;
-import dev.tidings.internal.archive.ArchiveRecords;
-import dev.tidings.internal.archive.ArchiveSettings;
+import dev.tidings.internal.ports.ArchiveRecords;
+import dev.tidings.internal.ports.ArchiveSettings;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;

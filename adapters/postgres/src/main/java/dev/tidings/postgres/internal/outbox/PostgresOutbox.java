@@ -4,9 +4,9 @@ import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.lanes;
 import static dev.tidings.postgres.internal.outbox.PostgresOutboxRecords.longs;
 
 import dev.tidings.Correlation;
-import dev.tidings.internal.outbox.Reservation;
-import dev.tidings.internal.outbox.Reservation.Purpose;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.Reservation.Purpose;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
 import dev.tidings.postgres.internal.jdbc.Schema;

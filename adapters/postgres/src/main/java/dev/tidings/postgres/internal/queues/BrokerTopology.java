@@ -3,7 +3,7 @@ package dev.tidings.postgres.internal.queues;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
-import dev.tidings.internal.change.Removal;
+import dev.tidings.internal.ports.Removal;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.spi.Topology;
 import java.sql.Connection;

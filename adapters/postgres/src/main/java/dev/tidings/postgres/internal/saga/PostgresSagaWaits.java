@@ -1,6 +1,6 @@
 package dev.tidings.postgres.internal.saga;
 
-import dev.tidings.internal.saga.VersionedWaits;
+import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.IndexedQuery;
 import dev.tidings.postgres.internal.jdbc.Schema;

@@ -1,8 +1,8 @@
 package dev.tidings.postgres.internal.service;
 
-import dev.tidings.internal.archive.ArchiveRecords;
-import dev.tidings.internal.change.BrokerNotes;
-import dev.tidings.internal.change.ChangeRecords;
+import dev.tidings.internal.ports.ArchiveRecords;
+import dev.tidings.internal.ports.BrokerNotes;
+import dev.tidings.internal.ports.ChangeRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
@@ -13,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.MessageProperties;
-import dev.tidings.internal.outbox.Reservation;
-import dev.tidings.internal.outbox.ReservingOutbox;
-import dev.tidings.internal.outbox.ReservingOutbox.Found;
-import dev.tidings.internal.outbox.ReservingOutbox.State;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.ReservingOutbox;
+import dev.tidings.internal.ports.ReservingOutbox.Found;
+import dev.tidings.internal.ports.ReservingOutbox.State;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.World;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.internal.ports.LocalDelivery;
 import dev.tidings.internal.publish.Copy;
-import dev.tidings.internal.publish.LocalDelivery;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.fixtures.Gate;
 import dev.tidings.postgres.fixtures.SharedDatabase;

@@ -1,8 +1,8 @@
 package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.Pauses;
-import dev.tidings.internal.outbox.Reservation;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.Reservation;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Answers;

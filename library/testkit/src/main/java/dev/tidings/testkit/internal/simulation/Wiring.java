@@ -2,7 +2,7 @@ package dev.tidings.testkit.internal.simulation;
 
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Pauses;
-import dev.tidings.internal.outbox.ReservingOutbox;
+import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Transactions;

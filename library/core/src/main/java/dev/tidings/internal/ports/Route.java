@@ -1,4 +1,4 @@
-package dev.tidings.internal.change;
+package dev.tidings.internal.ports;
 
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.spi.Topology;
@@ -18,34 +18,34 @@ import java.util.stream.Stream;
 public record Route(String queue, String type, String exchange, String key) {
 
     /** Returns whether both get some message of the same type. */
-    boolean overlaps(Route other) {
+    public boolean overlaps(Route other) {
         return type.equals(other.type) && sharesKeysWith(other);
     }
 
-    boolean sharesKeysWith(Route other) {
+    public boolean sharesKeysWith(Route other) {
         return exchange.equals(other.exchange) && new KeyPattern(key).overlaps(other.key);
     }
 
-    boolean takes(String ofExchange, String routingKey) {
+    public boolean takes(String ofExchange, String routingKey) {
         return exchange.equals(ofExchange) && new KeyPattern(key).matches(routingKey);
     }
 
-    boolean isOn(String name) {
+    public boolean isOn(String name) {
         return queue.equals(name);
     }
 
     /** Returns the type or the pattern, for people. */
-    String what() {
+    public String what() {
         return type.isEmpty() ? key + " on " + exchange : type;
     }
 
-    static Set<Topology.Binding> bindingsOf(Stream<Route> routes) {
+    public static Set<Topology.Binding> bindingsOf(Stream<Route> routes) {
         return routes.filter(each -> !each.exchange.isEmpty())
                 .map(each -> new Topology.Binding(each.exchange, each.key, each.queue))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    static Set<String> queuesOf(Collection<Route> routes) {
+    public static Set<String> queuesOf(Collection<Route> routes) {
         return routes.stream().map(Route::queue).collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,4 +1,4 @@
-package dev.tidings.internal.sharing;
+package dev.tidings.internal.ports;
 
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.tidings.internal.change;
+package dev.tidings.internal.ports;
 
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,7 +13,7 @@ public record Links(Set<Link> all) {
     public record Link(String queue, String former, String type) {}
 
     /** Returns a route's queue, and each queue that has done its work before or after it. The oldest comes first. */
-    Set<String> familyOf(Route route) {
+    public Set<String> familyOf(Route route) {
         var family = new TreeSet<>(Set.of(route.queue()));
         for (int known = 0; known < family.size(); ) {
             known = family.size();
@@ -29,11 +29,11 @@ public record Links(Set<Link> all) {
     }
 
     /** Returns whether two routes do the same work for some message. */
-    boolean join(Route one, Route other) {
+    public boolean join(Route one, Route other) {
         return one.overlaps(other) && familyOf(one).contains(other.queue());
     }
 
-    Links and(Collection<Link> more) {
+    public Links and(Collection<Link> more) {
         var both = new HashSet<>(all);
         both.addAll(more);
         return new Links(both);

@@ -1,4 +1,4 @@
-package dev.tidings.internal.change;
+package dev.tidings.internal.ports;
 
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ public record ServicePast(
      */
     public record Instance(String name, String transport, Set<String> queues, Set<String> held, boolean isMoving) {
 
-        boolean reads(String queue) {
+        public boolean reads(String queue) {
             return queues.contains(queue) && !held.contains(queue);
         }
     }
@@ -60,24 +60,24 @@ public record ServicePast(
     public record Queues(Set<String> all, Set<String> paused, Set<String> dropped, Map<String, Set<String>> stored) {}
 
     /** Returns the records of a route's messages on its own queue. */
-    Stream<Recorded> recordsOf(Route route) {
+    public Stream<Recorded> recordsOf(Route route) {
         return routes.stream()
                 .filter(each -> each.route().isOn(route.queue()) && each.route().overlaps(route));
     }
 
-    boolean isNew(Route route) {
+    public boolean isNew(Route route) {
         return recordsOf(route).findAny().isEmpty();
     }
 
-    boolean hasStored(String queue, String type) {
+    public boolean hasStored(String queue, String type) {
         return queues.stored().getOrDefault(queue, Set.of()).contains(type);
     }
 
-    List<Instance> ofEarlierReleases() {
+    public List<Instance> ofEarlierReleases() {
         return others.stream().filter(each -> each.transport().isEmpty()).toList();
     }
 
-    boolean isDeclaredByOthers(String queue) {
+    public boolean isDeclaredByOthers(String queue) {
         return others.stream().anyMatch(each -> each.queues().contains(queue));
     }
 }

@@ -1,4 +1,4 @@
-package dev.tidings.internal.outbox;
+package dev.tidings.internal.ports;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package dev.tidings.internal.sharing;
+package dev.tidings.internal.ports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package dev.tidings.internal.change;
+package dev.tidings.internal.ports;
 
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.spi.Topology;

@@ -1,4 +1,4 @@
-package dev.tidings.internal.sharing;
+package dev.tidings.internal.ports;
 
 import java.time.Instant;
 import java.util.List;

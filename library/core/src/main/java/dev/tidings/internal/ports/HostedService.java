@@ -1,4 +1,4 @@
-package dev.tidings.internal.change;
+package dev.tidings.internal.ports;
 
 import dev.tidings.Subscription;
 import dev.tidings.internal.subscription.QueueSubscription;

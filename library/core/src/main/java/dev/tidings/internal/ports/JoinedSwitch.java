@@ -1,4 +1,4 @@
-package dev.tidings.internal.eventstore;
+package dev.tidings.internal.ports;
 
 import dev.tidings.eventstore.Projections;
 import dev.tidings.eventstore.Projections.Differences;

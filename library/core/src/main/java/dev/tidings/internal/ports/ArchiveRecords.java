@@ -1,4 +1,4 @@
-package dev.tidings.internal.archive;
+package dev.tidings.internal.ports;
 
 import dev.tidings.Ordering;
 import dev.tidings.spi.store.PendingMessage;
@@ -50,7 +50,7 @@ public interface ArchiveRecords {
      * @param consumers the consumers that may hold messages which the broker does not count
      */
     record Progress(boolean isBound, @Nullable Duration behind, int consumers) {
-        static final Progress UNKNOWN = new Progress(false, null, 0);
+        public static final Progress UNKNOWN = new Progress(false, null, 0);
     }
 
     /** @param number rises with each message of the instance */

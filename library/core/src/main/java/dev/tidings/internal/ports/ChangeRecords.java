@@ -1,4 +1,4 @@
-package dev.tidings.internal.change;
+package dev.tidings.internal.ports;
 
 import java.util.List;
 import java.util.Set;
@@ -47,6 +47,6 @@ public interface ChangeRecords {
 
     /** The progress of a move. */
     record Step(Set<Links.Link> links, Set<Route> leaving, Set<Route> copied, Set<Route> left) {
-        static final Step NONE = new Step(Set.of(), Set.of(), Set.of(), Set.of());
+        public static final Step NONE = new Step(Set.of(), Set.of(), Set.of(), Set.of());
     }
 }

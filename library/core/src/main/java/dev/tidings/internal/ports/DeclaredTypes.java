@@ -1,4 +1,4 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.ports;
 
 import dev.tidings.Trouble;
 import dev.tidings.spi.MessageTypes;

@@ -1,4 +1,4 @@
-package dev.tidings.internal.change;
+package dev.tidings.internal.ports;
 
 import dev.tidings.spi.store.Store;
 import java.util.Map;
@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts by key that a broker's adapter and {@link AddedExchanges} keep in the service's database. Each call is a
+ * Texts by key that a broker's adapter and {@code AddedExchanges} keep in the service's database. Each call is a
  * transaction of its own, and throws {@link dev.tidings.UnavailableException} if a later one may succeed. Thread-safe.
  */
 public interface BrokerNotes {

@@ -1,4 +1,4 @@
-package dev.tidings.internal.outbox;
+package dev.tidings.internal.ports;
 
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxRecord;

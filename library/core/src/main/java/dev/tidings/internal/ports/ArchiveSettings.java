@@ -1,4 +1,4 @@
-package dev.tidings.internal.archive;
+package dev.tidings.internal.ports;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.internal.text.LogText;

@@ -1,4 +1,4 @@
-package dev.tidings.internal.saga;
+package dev.tidings.internal.ports;
 
 import dev.tidings.spi.store.SagaStore.Definition;
 import dev.tidings.spi.store.SagaWaits;

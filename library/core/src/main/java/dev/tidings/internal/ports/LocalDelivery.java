@@ -1,7 +1,7 @@
-package dev.tidings.internal.publish;
+package dev.tidings.internal.ports;
 
 /**
- * The port of a broker that may give a {@linkplain Copy#FIRST first copy} to a consumer in this process before it stores
+ * The port of a broker that may give a first copy to a consumer in this process before it stores
  * it. Its verdict then comes a little later, and says that the message is acknowledged or stored.
  */
 public interface LocalDelivery {
