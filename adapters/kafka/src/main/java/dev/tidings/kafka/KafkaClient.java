@@ -181,6 +181,7 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == KafkaOperations.Source.class) return port.cast(this);
         if (port == ReaderTags.class) return port.cast(cluster.settings().tags());
         if (port == HostedService.Host.class) return port.cast((HostedService.Host) supervisor.keeper()::serve);
         if (port == DeclaredTypes.class) return port.cast(cluster.keyTypes());

@@ -5,7 +5,7 @@ import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxParts;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.ForwardingStore;
-import java.util.function.Supplier;
+import dev.tidings.testkit.internal.simulation.Reservable;
 
 /** Turns the reservations of a store in memory on or off. */
 public final class Reservations {
@@ -24,7 +24,7 @@ public final class Reservations {
 
     public static ReservingOutbox of(Store store) {
         var outbox = store.outbox().outbox();
-        return (ReservingOutbox) (outbox instanceof Supplier<?> plain ? plain.get() : outbox);
+        return outbox instanceof Reservable plain ? plain.withReservations() : (ReservingOutbox) outbox;
     }
 
     public static Store with(Store store, Outbox outbox) {

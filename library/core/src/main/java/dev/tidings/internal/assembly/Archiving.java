@@ -6,6 +6,7 @@ import dev.tidings.internal.archive.DirectArchive;
 import dev.tidings.internal.archive.QueueProgress;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.ports.ArchiveRecords;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.transaction.Messaging;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Store;
@@ -27,7 +28,7 @@ final class Archiving {
         var settings = blueprint.settings().archive();
         var ports = blueprint.ports();
         this.blueprint = blueprint;
-        this.records = ArchiveRecords.of(store);
+        this.records = Port.ARCHIVE.in(store.serviceRecords());
         this.direct = settings == null || records == null ? null : new DirectArchive(records, ports.environment());
         if (settings == null) return;
         settings.requireKnown(types);

@@ -22,7 +22,7 @@ import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.monitoring.ObservedBroker;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.personal.KeyedFormat;
-import dev.tidings.internal.ports.DeclaredTypes;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
 import dev.tidings.internal.publish.UnroutedEvents;
@@ -113,7 +113,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
         this.broker = ObservedBroker.of(
                 ports.broker(), Listeners.of(List.of(listeners, new UnroutedEvents(types))), environment);
         blueprint.application().requireTypesFit(ports.format(), types);
-        var declaredTypes = broker.adapterPort(DeclaredTypes.class);
+        var declaredTypes = Port.DECLARED_TYPES.in(broker);
         if (declaredTypes != null) declaredTypes.declare(types);
         this.format = KeyedFormat.of(ports.format(), keys, blueprint.settings().masterKeys(), types);
         var interception = blueprint.observers().interception().with(tracing, transactions);
@@ -160,7 +160,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
 
     /** @param ofStore further troubles of the setup */
     Lookout.Work workOf(Consumers consumers, RecurringEngine recurring, Supplier<List<Trouble>> ofStore) {
-        var declaredTypes = broker.adapterPort(DeclaredTypes.class);
+        var declaredTypes = Port.DECLARED_TYPES.in(broker);
         return new Lookout.Work(
                 consumers.topology().queues(),
                 consumers::states,

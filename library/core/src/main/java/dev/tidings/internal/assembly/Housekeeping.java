@@ -20,7 +20,7 @@ import dev.tidings.internal.description.TrendReporter;
 import dev.tidings.internal.monitoring.QueueAges;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.outbox.Relay;
-import dev.tidings.internal.ports.ChangeRecords;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
@@ -118,7 +118,8 @@ final class Housekeeping {
     }
 
     private @Nullable ChangeWatch newChanges(String name) {
-        if (!(store.serviceRecords() instanceof ChangeRecords.Source records)) return null;
+        var records = Port.CHANGES.in(store.serviceRecords());
+        if (records == null) return null;
         var broker = instance.broker();
         var declared = Declaration.of(instance.source, broker.system(), subscriptions, description.queues());
         var parking = new Parking(
@@ -126,7 +127,7 @@ final class Housekeeping {
                 instance.format(),
                 instance.blueprint.settings().limits());
         return new ChangeWatch(
-                new OwnRecord(records.changes(), name, declared),
+                new OwnRecord(records, name, declared),
                 parts.exchanges(),
                 new ChangeWatch.Parts(
                         broker,

@@ -17,8 +17,8 @@ import dev.tidings.internal.eventstore.EventEngine;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.monitoring.HistoryRecorder;
 import dev.tidings.internal.outbox.Relay;
-import dev.tidings.internal.ports.BrokerNotes;
 import dev.tidings.internal.ports.HostedService;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.saga.SagaEngine;
@@ -66,8 +66,9 @@ final class WithStore extends Assembly {
         var recurring = new RecurringEngine(blueprint.application().recurring(), store, partsOfTicks(unitOfWork));
         var sagas = blueprint.application().sagas().isEmpty() ? null : newSagaEngine();
         var subscriptions = subscriptionsWith(sagas == null ? List.of() : sagas.subscriptions());
-        HostedService.introduce(broker(), store, subscriptions);
-        var exchanges = new AddedExchanges(BrokerNotes.of(store), subscriptions);
+        var notes = Port.NOTES.in(store.serviceRecords());
+        HostedService.introduce(broker(), true, notes, subscriptions);
+        var exchanges = new AddedExchanges(notes, subscriptions);
         var consumers =
                 new Consumers(subscriptions, partsOfConsumers(unitOfWork, exchanges), storePartsOfConsumers(sagas));
         var projections = EventEngine.of(
@@ -95,6 +96,7 @@ final class WithStore extends Assembly {
         parts.add(Part.startedBy(projections::start)
                 .at(STOP_LOOPS, projections::stop)
                 .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
+        parts.add(Part.startedBy(() -> StartSummary.logGaps(Port.gapsOf(broker(), store))));
         var lifecycle = lifecycleOf(parts, housekeeping.description());
         this.engines =
                 new Engines(strategy, unitOfWork, requests, recurring, consumers, housekeeping.lookout(), lifecycle);

@@ -36,7 +36,7 @@ final class WithoutStore extends Assembly {
         var requests = messaging().requests(broker(), format(), transactions, environment);
         var recurring = new RecurringEngine(blueprint.application().recurring(), null, partsOfTicks(unitOfWork));
         var subscriptions = subscriptionsWith(List.of());
-        HostedService.introduce(broker(), null, subscriptions);
+        HostedService.introduce(broker(), false, null, subscriptions);
         var consumers = new Consumers(
                 subscriptions, partsOfConsumers(unitOfWork, new AddedExchanges(null, subscriptions)), null);
         var lookout = new Lookout(broker(), null, workOf(consumers, recurring, List::of), environment);

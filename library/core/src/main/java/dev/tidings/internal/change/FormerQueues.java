@@ -3,6 +3,7 @@ package dev.tidings.internal.change;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Subscription;
 import dev.tidings.TidingsException;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -33,14 +34,14 @@ final class FormerQueues {
 
     /** @throws ConfigurationException if the broker cannot change its queues */
     QueueAdmin admin() {
-        var admin = broker.adapterPort(QueueAdmin.class);
+        var admin = Port.QUEUE_ADMIN.in(broker);
         if (admin != null) return admin;
         throw new ConfigurationException("This broker cannot move work between queues. If it wraps a broker of Tidings,"
                 + " forward Broker.adapterPort. Otherwise keep the names of the queues.");
     }
 
     boolean movesBacklog() {
-        var admin = broker.adapterPort(QueueAdmin.class);
+        var admin = Port.QUEUE_ADMIN.in(broker);
         return admin != null && admin.movesBacklog();
     }
 
@@ -60,7 +61,7 @@ final class FormerQueues {
      * @throws ConfigurationException if it has work, which nothing would continue
      */
     void requireUnused(String queue) {
-        var admin = broker.adapterPort(QueueAdmin.class);
+        var admin = Port.QUEUE_ADMIN.in(broker);
         try {
             if (admin == null || !admin.isInUse(queue)) {
                 log.info("nothing to continue, formerly={}; this store has not recorded the queue", queue);
@@ -82,7 +83,7 @@ final class FormerQueues {
         missingSince.values().removeIf(since -> now - since > MISSING_FOR.toNanos());
         if (missingSince.containsKey(queue)) return false;
         try {
-            var admin = broker.adapterPort(QueueAdmin.class);
+            var admin = Port.QUEUE_ADMIN.in(broker);
             var depth = admin == null ? broker.depths(List.of(queue)).get(queue) : admin.depthOf(queue);
             if (depth == null && admin != null) missingSince.put(queue, now);
             return depth != null && depth.waiting() > 0;

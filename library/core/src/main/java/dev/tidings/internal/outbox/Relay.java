@@ -8,8 +8,8 @@ import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.background.FaultLog;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.IdlePoll;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.Reservation;
-import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -103,9 +103,8 @@ public final class Relay {
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting());
         this.reserved = new ReservedRows(outbox, broker, environment);
-        this.sender = outbox instanceof ReservingOutbox reserving
-                ? new Sender(reserving, broker, this::wake, settings, environment)
-                : null;
+        var reserving = Port.RESERVATIONS.in(outbox);
+        this.sender = reserving == null ? null : new Sender(reserving, broker, this::wake, settings, environment);
         this.floors = new Floors(records, owner, settings, environment);
         this.unread = new UnreadLanes(settings);
         this.poll = new IdlePoll(this::wakeHere, environment);

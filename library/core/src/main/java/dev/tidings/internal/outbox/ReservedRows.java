@@ -1,6 +1,6 @@
 package dev.tidings.internal.outbox;
 
-import dev.tidings.internal.ports.LocalDelivery;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.Reservation;
 import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.ports.ReservingOutbox.Found;
@@ -33,8 +33,8 @@ final class ReservedRows {
 
     ReservedRows(Outbox outbox, Broker broker, Environment environment) {
         this.environment = environment;
-        this.outbox = outbox instanceof ReservingOutbox reserving ? reserving : null;
-        this.deliversLocally = broker.adapterPort(LocalDelivery.class) != null;
+        this.outbox = Port.RESERVATIONS.in(outbox);
+        this.deliversLocally = Port.LOCAL_DELIVERY.in(broker) != null;
     }
 
     /** Call it before the cursors see the claim. They would pass its rows if this failed later. */

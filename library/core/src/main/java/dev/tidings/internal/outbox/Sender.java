@@ -5,6 +5,7 @@ import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.outbox.OpenSends.Send;
 import dev.tidings.internal.ports.LocalDelivery;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.Reservation;
 import dev.tidings.internal.ports.ReservingOutbox;
 import dev.tidings.internal.ports.ReservingOutbox.Found;
@@ -65,7 +66,7 @@ final class Sender {
             Environment environment) {
         this.outbox = outbox;
         this.broker = broker;
-        this.local = broker.adapterPort(LocalDelivery.class);
+        this.local = Port.LOCAL_DELIVERY.in(broker);
         this.wakeRelay = wakeRelay;
         this.environment = environment;
         this.open = new OpenSends(settings, environment);

@@ -2,7 +2,6 @@ package dev.tidings.internal.ports;
 
 import dev.tidings.Ordering;
 import dev.tidings.spi.store.PendingMessage;
-import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,16 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The store's archive. Each call is a transaction of its own. Thread-safe. */
 public interface ArchiveRecords {
-
-    /** The {@link dev.tidings.spi.store.ServiceRecords} of a store that has an archive. */
-    interface Source {
-        ArchiveRecords archive();
-    }
-
-    /** Returns null if the store has no archive. */
-    static @Nullable ArchiveRecords of(@Nullable Store store) {
-        return store != null && store.serviceRecords() instanceof Source source ? source.archive() : null;
-    }
 
     /** Keeps the archive on. Returns whether all running instances have stable ids. */
     boolean report(String instance, URI source, ArchiveSettings settings, List<Queue> queues);

@@ -10,11 +10,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ChangeRecords {
 
-    /** The {@link dev.tidings.spi.store.ServiceRecords} of a store that has this record. */
-    interface Source {
-        ChangeRecords changes();
-    }
-
     /** Notes that the instance runs, and returns the record. */
     ServicePast read(String instance);
 

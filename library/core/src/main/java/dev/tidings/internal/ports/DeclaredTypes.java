@@ -4,7 +4,7 @@ import dev.tidings.Trouble;
 import dev.tidings.spi.MessageTypes;
 import java.util.List;
 
-/** A broker that takes settings from the message types. {@link dev.tidings.spi.Broker#adapterPort} returns it. */
+/** A broker that takes settings from the message types. */
 public interface DeclaredTypes {
     /** Takes all types of the application, before the broker starts. */
     void declare(MessageTypes types);

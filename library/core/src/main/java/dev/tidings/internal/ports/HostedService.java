@@ -4,7 +4,6 @@ import dev.tidings.Subscription;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.MessageType;
-import dev.tidings.spi.store.Store;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -27,15 +26,16 @@ public record HostedService(
         Set<String> byPosition,
         boolean handlesOnlyEvents) {
 
-    /** {@link Broker#adapterPort} returns it. */
+    /** A broker that needs to know this. */
     public interface Host {
 
         /** Precedes the start of the broker. */
         void serve(HostedService service);
     }
 
-    public static void introduce(Broker broker, @Nullable Store store, List<Subscription> subscriptions) {
-        var host = broker.adapterPort(Host.class);
+    public static void introduce(
+            Broker broker, boolean hasStore, @Nullable BrokerNotes notes, List<Subscription> subscriptions) {
+        var host = Port.HOST.in(broker);
         if (host == null) return;
         var queues = new HashSet<String>();
         var addressed = new HashSet<String>();
@@ -47,7 +47,7 @@ public record HostedService(
             var queue = each.queue();
             queues.add(queue);
             queues.addAll(Objects.requireNonNullElse(each.identity().formerly(), Set.of()));
-            if (store == null) addressed.add(deadLettersOf(queue));
+            if (!hasStore) addressed.add(deadLettersOf(queue));
             if (each.bareRules().usePositions(each.patterns()) && each.isOnce()) byPosition.add(queue);
             for (var type : each.types().all()) {
                 if (!type.isBound()) addressed.add(queue);
@@ -55,7 +55,7 @@ public record HostedService(
             }
         }
         queues.addAll(queues.stream().map(HostedService::deadLettersOf).toList());
-        host.serve(new HostedService(BrokerNotes.of(store), queues, addressed, byPosition, handlesOnlyEvents));
+        host.serve(new HostedService(notes, queues, addressed, byPosition, handlesOnlyEvents));
     }
 
     private static String deadLettersOf(String queue) {

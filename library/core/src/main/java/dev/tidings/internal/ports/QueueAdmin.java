@@ -2,14 +2,13 @@ package dev.tidings.internal.ports;
 
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.UnavailableException;
-import dev.tidings.spi.Broker;
 import dev.tidings.spi.QueueDepth;
 import dev.tidings.spi.Topology;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the queues of a started broker, for moves and for operators. {@link Broker#adapterPort} returns it. Each call
+ * Changes the queues of a started broker, for moves and for operators. Each call
  * blocks for a bounded time, and can be repeated after a failure at any point. It throws {@link UnavailableException} if
  * the broker does not answer, and {@link BrokerRefusalException} with a remedy if it refuses. Thread-safe.
  */

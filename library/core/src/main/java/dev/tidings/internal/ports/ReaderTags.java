@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The tags for the consumers of one client of a broker. {@link dev.tidings.spi.Broker#adapterPort} returns it. Thread-safe. */
+/** The tags for the consumers of one client of a broker. Thread-safe. */
 public final class ReaderTags {
     private final Map<String, Supplier<ReaderTag>> byQueue = new ConcurrentHashMap<>();
 

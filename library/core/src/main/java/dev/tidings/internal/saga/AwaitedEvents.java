@@ -6,7 +6,6 @@ import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
-import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.saga.WaitSignal.Spread;
 import dev.tidings.internal.saga.WaitSignal.TimeIsUp;
@@ -53,9 +52,8 @@ final class AwaitedEvents {
         this.name = processes.getLast().saga().name();
         var known = processes.stream().map(each -> each.saga().version()).toList();
         this.others = new OtherVersions(name, known, parts.store());
-        this.shelf = parts.store() instanceof VersionedWaits versioned
-                ? new EventShelf(name, versioned, this::tellWaiters)
-                : null;
+        var versioned = parts.versioned();
+        this.shelf = versioned == null ? null : new EventShelf(name, versioned, this::tellWaiters);
         this.turns = new EventTurns(processes, others, this::setAside);
         this.versions = processes.stream().map(SagaProcess::waits).toList();
         this.events = Subtypes.withoutInherited(

@@ -1,6 +1,6 @@
 package dev.tidings.internal.saga;
 
-import dev.tidings.internal.ports.VersionedWaits;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.VersionedWaits.Version;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.DatabaseOutage;
@@ -34,7 +34,7 @@ final class OtherVersions {
     /** Asks the store. A later version goes first, because it usually has the earlier ones too. */
     @Nullable
     String whyStandBack() {
-        int newest = store instanceof VersionedWaits
+        int newest = Port.SAGA_VERSIONS.in(store) != null
                 ? read().stream()
                         .filter(Version::isRunning)
                         .mapToInt(Version::number)
@@ -62,7 +62,8 @@ final class OtherVersions {
     }
 
     private List<Version> read() {
-        if (!(store instanceof VersionedWaits versioned)) return List.of();
+        var versioned = Port.SAGA_VERSIONS.in(store);
+        if (versioned == null) return List.of();
         var versions = DatabaseOutage.ask(() -> versioned.versionsBesides(name, known));
         for (var each : versions) {
             if (each.isRunning() || !each.hasSagas()) reported.remove(each.number());

@@ -9,7 +9,6 @@ import dev.tidings.internal.consumer.intake.InboxMemory;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.monitoring.HandlerWatch;
-import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.publish.TimeOrderedIds;
 import dev.tidings.internal.retention.Horizon;
 import dev.tidings.internal.transaction.UnitOfWork;
@@ -209,7 +208,7 @@ public final class SagaEngine {
 
     /** The code of a rollback cannot have the later version, and its own sagas must go on. */
     private boolean isRollback(SagaVersions versions, SagaStore.Unended unended) {
-        return unended.version() > versions.newest().saga().version() && waits.kept() instanceof VersionedWaits;
+        return unended.version() > versions.newest().saga().version() && waits.versioned() != null;
     }
 
     /** Another role of the service may run the same definition under the other name, so this is no refusal. */

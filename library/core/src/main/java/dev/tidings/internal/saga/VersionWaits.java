@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Transaction;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.saga.Node.WaitStep;
 import dev.tidings.internal.subscription.Subtypes;
@@ -50,6 +51,11 @@ final class VersionWaits {
     /** @param kept null if the store supports no waits */
     record Parts(
             @Nullable SagaWaits kept, Sagas sagas, MessageFormat format, MessageTypes types, SagaContexts contexts) {
+
+        @Nullable
+        VersionedWaits versioned() {
+            return Port.SAGA_VERSIONS.in(kept);
+        }
 
         SagaWaits store() {
             if (kept == null)
@@ -219,8 +225,8 @@ final class VersionWaits {
     }
 
     private @Nullable Kept next(UUID id, String step, long after, Transaction tx) throws SQLException, BehindException {
-        if (!(parts.store() instanceof VersionedWaits store))
-            return parts.store().next(tx.connection(), id, step, after);
+        var store = parts.versioned();
+        if (store == null) return parts.store().next(tx.connection(), id, step, after);
         var next = store.nextOf(tx.connection(), id, requireNonNull(declared.get(step)), after);
         if (!next.isBehind()) return next.event();
         isBehind = true;

@@ -1,6 +1,6 @@
 package dev.tidings.internal.saga;
 
-import dev.tidings.internal.ports.VersionedWaits;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.saga.Saga;
@@ -65,7 +65,8 @@ final class WaitUpkeep {
 
     private void announce() throws SQLException {
         var steps = versions.stream().flatMap(each -> each.declared().stream()).toList();
-        if (store instanceof VersionedWaits versioned) {
+        var versioned = Port.SAGA_VERSIONS.in(store);
+        if (versioned != null) {
             var behind = versioned.announceAndFindBehind(steps);
             for (var version : versions) version.setBehind(behind.contains(version.definition()));
         } else {

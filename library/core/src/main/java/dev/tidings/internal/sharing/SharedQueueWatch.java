@@ -6,9 +6,9 @@ import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.QueueReaders;
 import dev.tidings.internal.ports.ReaderTag;
-import dev.tidings.internal.ports.ReaderTags;
 import dev.tidings.internal.ports.StoreInstances;
 import dev.tidings.internal.ports.StoreInstances.Lease;
 import dev.tidings.internal.subscription.QueueSubscription;
@@ -58,9 +58,10 @@ public final class SharedQueueWatch implements Chore {
 
     /** Tags the consumers of an instance. Returns null if there is nothing to watch, or the broker does not list readers. */
     public static @Nullable SharedQueueWatch of(
-            Broker broker, @Nullable Store store, String instance, URI source, List<Subscription> subscriptions) {
-        var tags = broker.adapterPort(ReaderTags.class);
-        if (tags == null || store == null || !(store.troubles() instanceof StoreInstances instances)) return null;
+            Broker broker, Store store, String instance, URI source, List<Subscription> subscriptions) {
+        var tags = Port.READER_TAGS.in(broker);
+        var instances = Port.INSTANCES.in(store.troubles());
+        if (tags == null || instances == null) return null;
         var own = new HashMap<String, Supplier<ReaderTag>>();
         for (var each : subscriptions) {
             var subscription = QueueSubscription.from(each);
@@ -72,7 +73,7 @@ public final class SharedQueueWatch implements Chore {
                                 ReaderTag.keyOf(instance), isShared, source.toString(), instances.address()));
         }
         own.forEach(tags::put);
-        var readers = broker.adapterPort(QueueReaders.class);
+        var readers = Port.QUEUE_READERS.in(broker);
         return readers == null || own.isEmpty() ? null : new SharedQueueWatch(readers, instances, own);
     }
 

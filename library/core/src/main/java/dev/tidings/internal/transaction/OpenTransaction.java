@@ -11,11 +11,10 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Transaction} that the work gets. It is valid on the thread of the work, until the work returns. */
-final class OpenTransaction implements Transaction, Supplier<OwnedTransaction> {
+final class OpenTransaction implements Transaction {
 
     private final PendingBatch held;
     private final OwnedTransaction owner;
@@ -41,8 +40,7 @@ final class OpenTransaction implements Transaction, Supplier<OwnedTransaction> {
         }
     }
 
-    @Override
-    public OwnedTransaction get() {
+    OwnedTransaction owner() {
         return owner;
     }
 

@@ -111,7 +111,7 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
 
     /** Returns null unless Tidings has given this object to a handler or other work. */
     public static @Nullable OwnedTransaction behind(Transaction tx) {
-        return tx instanceof Supplier<?> open && open.get() instanceof OwnedTransaction owner ? owner : null;
+        return tx instanceof OpenTransaction open ? open.owner() : null;
     }
 
     /** Lets the following ids of a transaction derive from this work, if stable ids are on. */

@@ -15,6 +15,7 @@ import dev.tidings.spi.store.OutboxRecord;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.OutboxView;
 import dev.tidings.spi.store.PendingMessage;
+import dev.tidings.testkit.internal.simulation.Reservable;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,12 +33,11 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An outbox in memory. Guarded by the database. */
-final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Supplier<ReservingOutbox> {
+final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Reservable {
 
     private final MemoryDatabase database;
     private final MemoryLanes lanes;
@@ -56,9 +56,8 @@ final class MemoryOutbox implements Outbox, OutboxRecords, OutboxView, Supplier<
         this.reservations = new MemoryReservations(database, this, rows, floors);
     }
 
-    /** Returns this outbox with reservations. Only Tidings' own simulation asks for it, so users' crash points stay. */
     @Override
-    public ReservingOutbox get() {
+    public ReservingOutbox withReservations() {
         return reservations;
     }
 

@@ -1,8 +1,7 @@
 package dev.tidings.spring.test;
 
-import dev.tidings.internal.transaction.OwnedTransaction;
+import dev.tidings.spring.internal.transaction.SpringTransaction;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -27,9 +26,7 @@ final class OpenTransaction {
         if (!TransactionSynchronizationManager.isActualTransactionActive() || isRollbackOnly()) return List.of();
         // The starter holds the messages in memory until this call. Callbacks of the application must not run.
         for (var callback : TransactionSynchronizationManager.getSynchronizations())
-            if (callback instanceof OwnedTransaction.Framework framework
-                    && ((Supplier<?>) callback).get() instanceof OwnedTransaction owner)
-                owner.store(framework::writeChanges);
+            if (callback instanceof SpringTransaction current) current.owner().store(current::writeChanges);
         return tables == null ? List.of() : tables.inOutboxOfTransaction();
     }
 

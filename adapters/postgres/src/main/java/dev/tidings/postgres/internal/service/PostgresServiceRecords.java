@@ -3,6 +3,7 @@ package dev.tidings.postgres.internal.service;
 import dev.tidings.internal.ports.ArchiveRecords;
 import dev.tidings.internal.ports.BrokerNotes;
 import dev.tidings.internal.ports.ChangeRecords;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -21,8 +23,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Rows of the {@link #TABLES}. The driver sends all statements of a call at once, as one transaction. So an instance
  * that hangs holds no lock.
  */
-public final class PostgresServiceRecords
-        implements ServiceRecords, ChangeRecords.Source, BrokerNotes.Source, ArchiveRecords.Source {
+public final class PostgresServiceRecords implements ServiceRecords, Port.Provider {
 
     /** A service runs without rights on these tables. */
     public static final List<String> TABLES =
@@ -108,18 +109,10 @@ public final class PostgresServiceRecords
     }
 
     @Override
-    public BrokerNotes brokerNotes() {
-        return new PostgresBrokerNotes(database, schema);
-    }
-
-    @Override
-    public ArchiveRecords archive() {
-        return new PostgresArchive(database, schema);
-    }
-
-    @Override
-    public ChangeRecords changes() {
-        return new PostgresChanges(database, schema);
+    public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == BrokerNotes.class) return port.cast(new PostgresBrokerNotes(database, schema));
+        if (port == ArchiveRecords.class) return port.cast(new PostgresArchive(database, schema));
+        return port == ChangeRecords.class ? port.cast(new PostgresChanges(database, schema)) : null;
     }
 
     /** Returns none to a role whose grants are older than the table, so that its commands keep working. */

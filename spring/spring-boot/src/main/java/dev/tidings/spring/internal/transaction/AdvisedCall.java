@@ -45,7 +45,7 @@ public final class AdvisedCall implements AutoCloseable {
     public static @Nullable OwnedTransaction ownerOf(Transaction tx) {
         var owner = OwnedTransaction.behind(tx);
         var current = owner == null ? SpringTransaction.writing() : null;
-        return current != null ? current.get() : owner;
+        return current != null ? current.owner() : owner;
     }
 
     /** Lets a message count as handled despite a failure, and tells the operator. Returns false if that would lose work. */

@@ -46,7 +46,7 @@ public final class HoldInTransactions implements BeanPostProcessor {
         @Override
         public void beforeRollback(TransactionExecution transaction) {
             var current = SpringTransaction.of(transaction);
-            if (current != null) current.get().ended();
+            if (current != null) current.owner().ended();
         }
 
         @Override

@@ -23,6 +23,6 @@ public record ListenerErrors(ErrorHandler own) implements ErrorHandler {
     public void handleError(Throwable failure) {
         own.handleError(failure);
         var current = SpringTransaction.writing();
-        if (current != null && current.get().failures().isOfPublish(failure)) current.publishFailedUnseen(failure);
+        if (current != null && current.owner().failures().isOfPublish(failure)) current.publishFailedUnseen(failure);
     }
 }

@@ -81,13 +81,13 @@ final class PoolOfHandlers extends DelegatingDataSource {
         @Override
         protected @Nullable OwnedTransaction owner() {
             var current = SpringTransaction.writing();
-            return current != null && current.hasEntitiesOn(target) ? current.get() : null;
+            return current != null && current.hasEntitiesOn(target) ? current.owner() : null;
         }
 
         @Override
         protected @Nullable OwnedTransaction likelyOwner() {
             var current = SpringTransaction.writing();
-            return current != null && current.hasEntities() ? current.get() : null;
+            return current != null && current.hasEntities() ? current.owner() : null;
         }
 
         @Override

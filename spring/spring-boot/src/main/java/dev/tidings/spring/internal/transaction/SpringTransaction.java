@@ -30,8 +30,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /** The adapter between one Spring transaction and its owner. It belongs to the thread of the transaction. */
-public final class SpringTransaction
-        implements TransactionSynchronization, OwnedTransaction.Framework, Supplier<OwnedTransaction> {
+public final class SpringTransaction implements TransactionSynchronization, OwnedTransaction.Framework {
 
     private static final boolean HAS_JDBC = ClassPath.has("org.springframework.jdbc.datasource.ConnectionHolder");
     static final boolean HAS_JPA = ClassPath.has("org.springframework.orm.jpa.EntityManagerHolder")
@@ -122,8 +121,7 @@ public final class SpringTransaction
         return isCommitting;
     }
 
-    @Override
-    public OwnedTransaction get() {
+    public OwnedTransaction owner() {
         return owner;
     }
 

@@ -108,7 +108,7 @@ final class SpringTransactions implements Transactions, UsedKeys.Holder {
     @Override
     public @Nullable UsedKeys usedKeys() {
         var current = SpringTransaction.writing();
-        return current != null ? current.get().usedKeys() : null;
+        return current != null ? current.owner().usedKeys() : null;
     }
 
     /** Without an SQLException the cause is in the application, such as a missing tenant, and waiting does not help. */

@@ -104,7 +104,7 @@ public final class TransactionalPublisher implements Transaction, UsedKeys.Holde
                     ? handling.messages().getFirst().correlation()
                     : null;
         var current = SpringTransaction.ofThread();
-        var cause = current != null ? current.get().correlation() : null;
+        var cause = current != null ? current.owner().correlation() : null;
         return cause != null ? cause : correlationOfRequest.get();
     }
 
@@ -148,7 +148,7 @@ public final class TransactionalPublisher implements Transaction, UsedKeys.Holde
     @Override
     public @Nullable UsedKeys usedKeys() {
         var current = SpringTransaction.writing();
-        return current != null ? current.get().usedKeys() : null;
+        return current != null ? current.owner().usedKeys() : null;
     }
 
     /** An inner transaction comes before the handler's, because it may commit alone. */
@@ -159,7 +159,7 @@ public final class TransactionalPublisher implements Transaction, UsedKeys.Holde
         if (current == null) return null;
         var transaction = messages.apply(current);
         if (direct.get() == null)
-            current.get().failures().publishing(transaction::connection); // refuses another DataSource now
+            current.owner().failures().publishing(transaction::connection); // refuses another DataSource now
         return transaction;
     }
 

@@ -60,7 +60,7 @@ class TransactionalPublisherTest {
 
     @Test
     void a_call_without_a_transaction_names_types_not_data() {
-        var bean = new TransactionalPublisher(SpringTransaction::get, () -> null, () -> null, () -> null, false);
+        var bean = new TransactionalPublisher(SpringTransaction::owner, () -> null, () -> null, () -> null, false);
 
         assertThatThrownBy(() -> bean.publishAll(List.of(ENTRY)))
                 .hasMessageContaining("LogWritten")
@@ -77,7 +77,7 @@ class TransactionalPublisherTest {
 
         assertThatThrownBy(() -> new TransactionTemplate(new JdbcTransactionManager(database.another()))
                         .execute(status -> transaction
-                                .messages(null, connection -> transaction.get())
+                                .messages(null, connection -> transaction.owner())
                                 .connection()))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("no DataSource");
@@ -95,7 +95,7 @@ class TransactionalPublisherTest {
             assertThatThrownBy(() -> handler.on(
                             message,
                             new TransactionalPublisher(
-                                    SpringTransaction::get, () -> null, () -> null, () -> null, false)))
+                                    SpringTransaction::owner, () -> null, () -> null, () -> null, false)))
                     .isInstanceOf(UnexpectedRollbackException.class);
             status.setRollbackOnly();
         });

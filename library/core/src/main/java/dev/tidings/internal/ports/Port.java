@@ -1,0 +1,74 @@
+package dev.tidings.internal.ports;
+
+import dev.tidings.eventstore.Projections;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.store.Outbox;
+import dev.tidings.spi.store.SagaWaits;
+import dev.tidings.spi.store.ServiceRecords;
+import dev.tidings.spi.store.Store;
+import dev.tidings.spi.store.TroubleRecords;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one way to ask an adapter for a port that the public interfaces lack. docs/adapters/README.md lists them.
+ *
+ * @param <A> the part of the adapter that is asked
+ * @param without what a service lacks without the port; empty if only some adapters need it
+ */
+public record Port<A, P>(Class<P> type, String without) {
+
+    public static final Port<Broker, QueueAdmin> QUEUE_ADMIN = new Port<>(QueueAdmin.class, "moves between queues");
+    public static final Port<Broker, ReaderTags> READER_TAGS =
+            new Port<>(ReaderTags.class, "the names by which two services on one queue are found");
+    public static final Port<Broker, QueueReaders> QUEUE_READERS = new Port<>(QueueReaders.class, "");
+    public static final Port<Broker, HostedService.Host> HOST = new Port<>(HostedService.Host.class, "");
+    public static final Port<Broker, DeclaredTypes> DECLARED_TYPES = new Port<>(DeclaredTypes.class, "");
+    public static final Port<Broker, LocalDelivery> LOCAL_DELIVERY = new Port<>(LocalDelivery.class, "");
+    public static final Port<ServiceRecords, ChangeRecords> CHANGES =
+            new Port<>(ChangeRecords.class, "the guard against renamed queues, and formerly");
+    public static final Port<ServiceRecords, BrokerNotes> NOTES =
+            new Port<>(BrokerNotes.class, "the memory of Kafka's bindings and of added exchanges");
+    public static final Port<ServiceRecords, ArchiveRecords> ARCHIVE = new Port<>(ArchiveRecords.class, "the archive");
+    public static final Port<TroubleRecords, StoreInstances> INSTANCES =
+            new Port<>(StoreInstances.class, "the report of two services on one queue");
+    public static final Port<Outbox, ReservingOutbox> RESERVATIONS =
+            new Port<>(ReservingOutbox.class, "sending at the commit, and waiting for the work after it");
+    public static final Port<SagaWaits, VersionedWaits> SAGA_VERSIONS =
+            new Port<>(VersionedWaits.class, "the rollback of a saga's version");
+    public static final Port<Projections, JoinedSwitch> SWITCH = new Port<>(JoinedSwitch.class, "");
+
+    /** A part of a store that hands out ports, as {@link Broker#adapterPort} does. Any other part must be the port. */
+    public interface Provider {
+        <T> @Nullable T adapterPort(Class<T> port);
+    }
+
+    /** Returns null if the adapter lacks the port, or the whole part. */
+    public @Nullable P in(@Nullable A part) {
+        if (part instanceof Broker broker) return broker.adapterPort(type);
+        if (part instanceof Provider provider) return provider.adapterPort(type);
+        return type.isInstance(part) ? type.cast(part) : null;
+    }
+
+    /** Returns what a service with a store lacks on these adapters. */
+    public static List<String> gapsOf(Broker broker, Store store) {
+        var records = store.serviceRecords();
+        return Stream.of(
+                        QUEUE_ADMIN.gapIn(broker),
+                        READER_TAGS.gapIn(broker),
+                        CHANGES.gapIn(records),
+                        NOTES.gapIn(records),
+                        ARCHIVE.gapIn(records),
+                        INSTANCES.gapIn(store.troubles()),
+                        RESERVATIONS.gapIn(store.outbox().outbox()),
+                        SAGA_VERSIONS.gapIn(store.sagaWaits()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<String> gapIn(@Nullable A part) {
+        return in(part) == null ? Optional.of(without + " (" + type.getSimpleName() + ")") : Optional.empty();
+    }
+}
