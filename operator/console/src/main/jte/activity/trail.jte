@@ -1,6 +1,6 @@
 @import dev.tidings.console.activity.*
 @import dev.tidings.console.web.*
-@import dev.tidings.operations.audit.AuditTrail
+@import dev.tidings.operations.activity.AuditTrail
 @import java.util.List
 @param View view
 @param List<AuditTrail.Entry> entries

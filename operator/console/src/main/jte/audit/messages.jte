@@ -1,6 +1,6 @@
 @import dev.tidings.console.audit.AuditPage
 @import dev.tidings.console.web.*
-@import dev.tidings.operations.archive.QueueCount
+@import dev.tidings.operations.audit.QueueCount
 @import java.util.List
 @param View view
 @param String title

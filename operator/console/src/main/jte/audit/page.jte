@@ -1,6 +1,6 @@
 @import dev.tidings.console.audit.AuditPage
 @import dev.tidings.console.web.*
-@import dev.tidings.operations.archive.*
+@import dev.tidings.operations.audit.*
 @param View view
 @param AuditPage model
 !{var report = model.report();}

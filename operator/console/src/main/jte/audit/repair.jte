@@ -1,6 +1,6 @@
 @import dev.tidings.console.audit.AuditPage
 @import dev.tidings.console.web.*
-@import dev.tidings.operations.archive.Repairs.Phase
+@import dev.tidings.operations.audit.Repairs.Phase
 @param View view
 @param AuditPage model
 !{var repair = model.repair();}

@@ -1,5 +1,5 @@
 @import dev.tidings.console.web.*
-@import dev.tidings.operations.archive.*
+@import dev.tidings.operations.audit.*
 @param View view
 @param QueueCount count
 <tr>

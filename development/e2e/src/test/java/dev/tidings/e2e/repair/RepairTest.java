@@ -14,7 +14,7 @@ import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.repair.Company.Office;
 import dev.tidings.e2e.repair.Company.Placed;
-import dev.tidings.operations.archive.Fate.Column;
+import dev.tidings.operations.audit.Fate.Column;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;

@@ -20,7 +20,7 @@ import dev.tidings.eventstore.ExpectedVersion;
 import dev.tidings.eventstore.Projection;
 import dev.tidings.eventstore.StreamConflictException;
 import dev.tidings.eventstore.StreamId;
-import dev.tidings.operations.archive.Fate;
+import dev.tidings.operations.audit.Fate;
 import dev.tidings.saga.Saga;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,9 +3,9 @@ package dev.tidings.torture.bank;
 import static java.util.stream.Collectors.joining;
 
 import dev.tidings.operations.Service;
-import dev.tidings.operations.archive.Audit;
-import dev.tidings.operations.archive.AuditReport;
-import dev.tidings.operations.archive.Fate.Column;
+import dev.tidings.operations.audit.Audit;
+import dev.tidings.operations.audit.AuditReport;
+import dev.tidings.operations.audit.Fate.Column;
 import dev.tidings.operations.services.Answers;
 import dev.tidings.torture.ledger.Evidence;
 import dev.tidings.torture.ledger.Hop;

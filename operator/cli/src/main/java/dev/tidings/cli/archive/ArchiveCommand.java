@@ -3,7 +3,7 @@ package dev.tidings.cli.archive;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.operations.access.EnvironmentVariables;
-import dev.tidings.operations.archive.Archive;
+import dev.tidings.operations.audit.Archive;
 import dev.tidings.operations.text.Sentences;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package dev.tidings.cli.archive;
 
-import dev.tidings.operations.archive.Since;
+import dev.tidings.operations.audit.Since;
 import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,7 +1,7 @@
 package dev.tidings.console.activity;
 
 import dev.tidings.operations.Service;
-import dev.tidings.operations.audit.AuditTrail;
+import dev.tidings.operations.activity.AuditTrail;
 import dev.tidings.operations.cause.Cause;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.Jobs;

@@ -1,8 +1,8 @@
 package dev.tidings.console.audit;
 
 import dev.tidings.console.web.Tone;
-import dev.tidings.operations.archive.AuditReport;
-import dev.tidings.operations.archive.Repairs;
+import dev.tidings.operations.audit.AuditReport;
+import dev.tidings.operations.audit.Repairs;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-/** The audit trail: who did what, and why. */
+/** The audit of sent messages against the subscribers' inboxes, and the repair of missing ones (ADR 45). */
 @NullMarked
 package dev.tidings.operations.audit;
 

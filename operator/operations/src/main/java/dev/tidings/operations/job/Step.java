@@ -7,7 +7,7 @@ import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.audit.JobEntries;
+import dev.tidings.operations.activity.JobEntries;
 import dev.tidings.operations.job.Job.Cause;
 import dev.tidings.operations.job.Job.State;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;

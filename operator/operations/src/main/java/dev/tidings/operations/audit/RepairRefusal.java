@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 /** A repair cannot run, or cannot go on. The message says why, and what to do. */
 public final class RepairRefusal extends RuntimeException {

@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import dev.tidings.internal.ports.ArchiveRecords.Evidence;
 import dev.tidings.internal.text.KeyPattern;

@@ -1,4 +1,4 @@
-package dev.tidings.operations.audit;
+package dev.tidings.operations.activity;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.OwnService;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.audit.AuditTrail.Filter;
-import dev.tidings.operations.audit.AuditTrail.Place;
+import dev.tidings.operations.activity.AuditTrail.Filter;
+import dev.tidings.operations.activity.AuditTrail.Place;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

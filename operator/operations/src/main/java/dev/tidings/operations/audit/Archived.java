@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import dev.tidings.internal.text.OrderKey;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import static java.util.Objects.requireNonNullElse;
 

@@ -1,4 +1,4 @@
-package dev.tidings.operations.audit;
+package dev.tidings.operations.activity;
 
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;

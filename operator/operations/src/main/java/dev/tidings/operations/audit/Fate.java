@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

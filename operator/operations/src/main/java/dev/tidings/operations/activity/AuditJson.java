@@ -1,4 +1,4 @@
-package dev.tidings.operations.audit;
+package dev.tidings.operations.activity;
 
 import java.util.Objects;
 import tools.jackson.databind.node.JsonNodeFactory;

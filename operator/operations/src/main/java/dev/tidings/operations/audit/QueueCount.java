@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import dev.tidings.operations.text.Sentences;
 import java.time.Instant;

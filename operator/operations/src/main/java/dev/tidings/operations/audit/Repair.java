@@ -1,11 +1,11 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import static java.util.stream.Collectors.joining;
 
 import dev.tidings.internal.ports.ArchiveRecords.Evidence;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.archive.RepairPlan.Choice;
+import dev.tidings.operations.audit.RepairPlan.Choice;
 import dev.tidings.operations.services.Answers;
 import java.sql.SQLException;
 import java.time.Instant;

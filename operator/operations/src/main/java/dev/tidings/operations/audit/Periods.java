@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;

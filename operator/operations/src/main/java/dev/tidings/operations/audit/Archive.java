@@ -1,4 +1,4 @@
-package dev.tidings.operations.archive;
+package dev.tidings.operations.audit;
 
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;

@@ -1,5 +1,0 @@
-/** The audit of sent messages against the subscribers' inboxes, and the repair of missing ones (ADR 45). */
-@NullMarked
-package dev.tidings.operations.archive;
-
-import org.jspecify.annotations.NullMarked;
