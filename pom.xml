@@ -20,10 +20,11 @@
     <module>library/bom</module>
     <module>library/core</module>
     <module>library/jackson</module>
-    <module>library/contracts</module>
     <module>library/testkit</module>
     <module>library/embedded</module>
+    <module>library/kafka-server</module>
     <module>adapters/json</module>
+    <module>adapters/contracts</module>
     <module>adapters/postgres</module>
     <module>adapters/rabbitmq</module>
     <module>adapters/kafka</module>
@@ -42,7 +43,6 @@
     <module>operator/cli</module>
     <module>shop</module>
     <module>development/fixtures</module>
-    <module>development/kafka-server</module>
     <module>development/simulation</module>
     <module>development/torture</module>
     <module>development/e2e</module>

@@ -55,7 +55,7 @@ final class ReleasedTests {
         var api = new HashSet<String>();
         for (var file : Tools.files(CHECKOUT, "/api.txt")) api.addAll(all("(?m)^public [^.]* (dev[\\w.]+)", file));
         var modules =
-                all("(?m)^    <module>(?!library/bom|development/kafka-server)(.+)<", CHECKOUT.resolve("pom.xml"));
+                all("(?m)^    <module>(?!library/bom|\\w+/kafka-server)(.+)<", CHECKOUT.resolve("pom.xml"));
         for (var module : modules) selectTests(CHECKOUT.resolve(module), api);
         for (var module : modules) useCurrentJar(module);
         for (var pom : Tools.files(CHECKOUT, "/pom.xml"))

@@ -52,7 +52,7 @@ final class KafkaJars {
 
     private static Path targetAbove(Path code) {
         for (var above = code; above != null; above = above.getParent())
-            if (Files.exists(above.resolve("development/kafka-server/pom.xml"))) return above.resolve("target");
+            if (Files.exists(above.resolve("library/kafka-server/pom.xml"))) return above.resolve("target");
         return Path.of("target").toAbsolutePath();
     }
 
