@@ -20,12 +20,21 @@ apt_install_without_start() {
     }
 }
 
-# Installs Debian's packages. Fails without output if there is no apt-get, or if this user may not use it.
+# Succeeds unless a person at a terminal declines to install these packages.
+may_install() {
+    local answer=''
+    [ -t 0 ] && [ -t 2 ] || return 0
+    read -r -p "Install Debian's $* with sudo apt-get? No service is started. [y/N] " answer || true
+    [[ $answer == [yY]* ]]
+}
+
+# Installs Debian's packages. Fails without output if there is no apt-get, or if this user may not use it or declines.
 install_packages() {
     local as_root=() output
     command -v apt-get >/dev/null || return
     if [ "$(id -u)" -ne 0 ]; then
         sudo -n true 2>/dev/null || return
+        may_install "$@" || return
         as_root=(sudo -n)
     fi
     echo "installing Debian's $* …" >&2

@@ -28,8 +28,9 @@ Maven packages the modules, and then tests them side by side. It gets your optio
 
 Tests start private servers. If they are missing and this user may install packages, it installs Debian's
 rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for later tiers or -Dtest Prometheus, nginx and Chromium,
-without starting them as system services. The Kotlin example needs Gradle 9 or newer on the PATH, or micromamba, which
-installs it into .tidings. If something is missing, the command says which tests it left out.
+without starting them as system services. On a terminal, it asks before it uses sudo. The Kotlin example needs Gradle 9
+or newer on the PATH, or micromamba, which installs it into .tidings. If something is missing, the command says which
+tests it left out.
 
   TIDINGS_RABBITMQ_HOME   use this RabbitMQ: a directory with sbin/rabbitmq-server. Put its Erlang on the PATH
   CI                      if set, a missing server is a failure

@@ -54,8 +54,7 @@ final class ReleasedTests {
                 "dependency:build-classpath");
         var api = new HashSet<String>();
         for (var file : Tools.files(CHECKOUT, "/api.txt")) api.addAll(all("(?m)^public [^.]* (dev[\\w.]+)", file));
-        var modules =
-                all("(?m)^    <module>(?!library/bom|\\w+/kafka-server)(.+)<", CHECKOUT.resolve("pom.xml"));
+        var modules = all("(?m)^    <module>(?!library/bom|\\w+/kafka-server)(.+)<", CHECKOUT.resolve("pom.xml"));
         for (var module : modules) selectTests(CHECKOUT.resolve(module), api);
         for (var module : modules) useCurrentJar(module);
         for (var pom : Tools.files(CHECKOUT, "/pom.xml"))
