@@ -84,7 +84,7 @@ public final class Tidings implements AutoCloseable {
 
     /** Returns a publisher that sends straight to the broker, without a transaction, and waits for the confirm. */
     public Publisher publisher() {
-        return parts.messaging().publisher();
+        return parts.messaging.publisher();
     }
 
     /** Returns a requester, which sends a command and waits for its reply. It works from the start to the close. */
@@ -161,7 +161,7 @@ public final class Tidings implements AutoCloseable {
      * @throws ConfigurationException without a store
      */
     public DeadLetters deadLetters() {
-        return RecordedDeadLetters.encrypting(parts.storeFor("Dead letters").deadLetters(), parts.format());
+        return RecordedDeadLetters.encrypting(parts.storeFor("Dead letters").deadLetters(), parts.format);
     }
 
     /**
@@ -201,7 +201,7 @@ public final class Tidings implements AutoCloseable {
      * {@linkplain Subscription#ageBudget age budget}.
      */
     public Map<String, Duration> lateMessages() {
-        return parts.ageBudgets().lateMessages();
+        return parts.ageBudgets.lateMessages();
     }
 
     /**
@@ -210,7 +210,7 @@ public final class Tidings implements AutoCloseable {
      * their threads are.
      */
     public Map<String, Integer> stuckHandlers() {
-        return parts.watch().stuck();
+        return parts.watch.stuck();
     }
 
     /** Returns the reason for each {@link Recurring} message whose tick fails on this instance, by name. */
@@ -230,12 +230,12 @@ public final class Tidings implements AutoCloseable {
 
     /** Returns the state of the connection to the broker. */
     public BrokerStatus status() {
-        return parts.broker().status();
+        return parts.broker.status();
     }
 
     /** Returns the faults that the broker reports and a person must correct. Empty if there are none. */
     public List<BrokerCondition> conditions() {
-        return parts.broker().conditions();
+        return parts.broker.conditions();
     }
 
     /**

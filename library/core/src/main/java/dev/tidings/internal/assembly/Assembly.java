@@ -59,6 +59,12 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class Assembly permits WithStore, WithoutStore {
 
+    public final AgeBudgets ageBudgets = new AgeBudgets();
+    public final Broker broker;
+    public final KeyedFormat format;
+    public final Messaging messaging;
+    public final HandlerWatch watch;
+
     final Blueprint blueprint;
     final URI source;
     final Environment environment;
@@ -67,11 +73,6 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
     final Listeners listeners;
     final FirstContact contact;
     final MessageCounts counts = new MessageCounts();
-    private final AgeBudgets ageBudgets = new AgeBudgets();
-    private final Broker broker;
-    private final KeyedFormat format;
-    private final Messaging messaging;
-    private final HandlerWatch watch;
 
     /** The parts that the API calls, and that work differently with a store. */
     public record Engines(
@@ -215,25 +216,5 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
 
     public PendingBatch hold(Supplier<Connection> connection) {
         return messaging.hold(engines().strategy(), connection);
-    }
-
-    public Broker broker() {
-        return broker;
-    }
-
-    public KeyedFormat format() {
-        return format;
-    }
-
-    public Messaging messaging() {
-        return messaging;
-    }
-
-    public HandlerWatch watch() {
-        return watch;
-    }
-
-    public AgeBudgets ageBudgets() {
-        return ageBudgets;
     }
 }

@@ -40,14 +40,14 @@ final class Housekeeping {
     private final Store store;
     private final List<Subscription> subscriptions;
     private final Parts parts;
-    private final ServiceDescription description;
-    private final Housekeeper housekeeper;
-    private final Lookout lookout;
+    final ServiceDescription description;
+    final Housekeeper housekeeper;
+    final Lookout lookout;
 
     // A store of another maker may lack what these need.
     private final @Nullable ServiceRecorder recorder;
     private final @Nullable TrendReporter trends;
-    private final @Nullable ChangeWatch changes;
+    final @Nullable ChangeWatch changes;
     private final @Nullable ArchiveKeeper archive;
 
     /** The parts that the jobs look after. */
@@ -71,16 +71,16 @@ final class Housekeeping {
         this.recorder = newRecorder(queue -> changes == null || changes.isSettled(queue));
         this.trends = recorder == null ? null : newTrends(name);
         if (changes != null) housekeeper.add("changes", changes);
-        var sharing = SharedQueueWatch.of(instance.broker(), store, name, instance.source, subscriptions);
+        var sharing = SharedQueueWatch.of(instance.broker, store, name, instance.source, subscriptions);
         if (sharing != null) housekeeper.add("readers", sharing);
         var work = instance.workOf(parts.consumers(), parts.recurring(), () -> troublesWith(sharing));
-        this.lookout = new Lookout(instance.broker(), store, work, instance.environment);
+        this.lookout = new Lookout(instance.broker, store, work, instance.environment);
         addChores();
-        if (recorder != null) instance.messaging().published().whenNew(housekeeper.add("description", recorder));
+        if (recorder != null) instance.messaging.published().whenNew(housekeeper.add("description", recorder));
         if (trends != null) housekeeper.add("trends", trends);
         Predicate<String> isSettled = queue -> changes != null && changes.isSettled(queue);
         var queues = new QueueProgress(
-                subscriptions, instance.broker(), parts.consumers()::states, isSettled, instance.environment);
+                subscriptions, instance.broker, parts.consumers()::states, isSettled, instance.environment);
         this.archive = parts.archiving().addChoresTo(housekeeper, name, queues);
     }
 
@@ -100,31 +100,14 @@ final class Housekeeping {
         if (recorder != null) recorder.start(isDatabaseUp);
     }
 
-    Housekeeper housekeeper() {
-        return housekeeper;
-    }
-
-    @Nullable
-    ChangeWatch changes() {
-        return changes;
-    }
-
-    ServiceDescription description() {
-        return description;
-    }
-
-    Lookout lookout() {
-        return lookout;
-    }
-
     private @Nullable ChangeWatch newChanges(String name) {
         var records = Port.CHANGES.in(store.serviceRecords());
         if (records == null) return null;
-        var broker = instance.broker();
+        var broker = instance.broker;
         var declared = Declaration.of(instance.source, broker.system(), subscriptions, description.queues());
         var parking = new Parking(
                 store.unhandled().messages(),
-                instance.format(),
+                instance.format,
                 instance.blueprint.settings().limits());
         return new ChangeWatch(
                 new OwnRecord(records, name, declared),
@@ -142,12 +125,7 @@ final class Housekeeping {
         var records = store.serviceRecords();
         if (records == null) return null;
         return new ServiceRecorder(
-                records,
-                instance.source,
-                description,
-                instance.messaging().published(),
-                isSettled,
-                instance.environment);
+                records, instance.source, description, instance.messaging.published(), isSettled, instance.environment);
     }
 
     private @Nullable TrendReporter newTrends(String name) {
@@ -158,7 +136,7 @@ final class Housekeeping {
                 .distinct()
                 .sorted()
                 .toList();
-        var ages = new QueueAges(instance.broker(), parts.consumers()::states, instance.environment);
+        var ages = new QueueAges(instance.broker, parts.consumers()::states, instance.environment);
         return new TrendReporter(
                 records,
                 ThisInstance.named(name, instance.source, queues),
@@ -171,7 +149,7 @@ final class Housekeeping {
         var all = new ArrayList<Trouble>();
         if (changes != null) all.addAll(changes.troubles());
         if (sharing != null) all.addAll(sharing.troubles());
-        if (changes != null && !instance.messaging().published().all().isEmpty())
+        if (changes != null && !instance.messaging.published().all().isEmpty())
             all.addAll(changes.troublesOfPublisher());
         return all;
     }
@@ -184,10 +162,10 @@ final class Housekeeping {
         instance.addSampler(
                 housekeeper,
                 new Sampler.Sources(
-                        instance.broker(),
+                        instance.broker,
                         store,
                         parts.consumers()::states,
-                        instance.watch(),
+                        instance.watch,
                         parts.relay()::lanes,
                         lookout::all,
                         changes == null ? Set::of : changes::formerQueues));

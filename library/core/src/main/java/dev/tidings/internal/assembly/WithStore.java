@@ -56,25 +56,25 @@ final class WithStore extends Assembly {
         super(blueprint, store::transactions, history, store.personalKeys());
         var settings = blueprint.settings();
         this.store = store;
-        this.archiving = new Archiving(blueprint, store, types, messaging());
+        this.archiving = new Archiving(blueprint, store, types, messaging);
         var name = newName();
-        this.relay = Relay.of(store.outbox(), store.outboxView(), broker(), name, settings.relay(), environment);
+        this.relay = Relay.of(store.outbox(), store.outboxView(), broker, name, settings.relay(), environment);
         var strategy = relay.publishStrategy();
-        this.unitOfWork = messaging().unitOfWork(transactions, strategy, store);
-        this.memory = InboxMemory.of(new LinkedInbox(store.inbox()), settings.inboxRetention(), broker(), environment);
-        var requests = messaging().requests(broker(), format(), transactions, environment);
+        this.unitOfWork = messaging.unitOfWork(transactions, strategy, store);
+        this.memory = InboxMemory.of(new LinkedInbox(store.inbox()), settings.inboxRetention(), broker, environment);
+        var requests = messaging.requests(broker, format, transactions, environment);
         var recurring = new RecurringEngine(blueprint.application().recurring(), store, partsOfTicks(unitOfWork));
         var sagas = blueprint.application().sagas().isEmpty() ? null : newSagaEngine();
         var subscriptions = subscriptionsWith(sagas == null ? List.of() : sagas.subscriptions());
         var notes = Port.NOTES.in(store.serviceRecords());
-        HostedService.introduce(broker(), true, notes, subscriptions);
+        HostedService.introduce(broker, true, notes, subscriptions);
         var exchanges = new AddedExchanges(notes, subscriptions);
         var consumers =
                 new Consumers(subscriptions, partsOfConsumers(unitOfWork, exchanges), storePartsOfConsumers(sagas));
         var projections = EventEngine.of(
                 store,
                 blueprint.application().projections(),
-                new EventEngine.Parts(source, types, format(), unitOfWork, transactions, watch(), environment));
+                new EventEngine.Parts(source, types, format, unitOfWork, transactions, watch, environment));
         this.events = projections.events();
         var housekeeping = new Housekeeping(
                 this,
@@ -91,25 +91,25 @@ final class WithStore extends Assembly {
         parts.add(onceDatabaseIsKnown(housekeeping::startRecorder));
         parts.add(onceDatabaseIsKnown(housekeeping::reportArchive));
         parts.add(dueWatch(consumers, sagas));
-        parts.addAll(working(requests, consumers, housekeeping.housekeeper(), recurring));
+        parts.addAll(working(requests, consumers, housekeeping.housekeeper, recurring));
         for (var each : history) parts.add(Part.startedBy(each::start).at(DISCONNECT, each::close));
         parts.add(Part.startedBy(projections::start)
                 .at(STOP_LOOPS, projections::stop)
                 .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
-        parts.add(Part.startedBy(() -> StartSummary.logGaps(Port.gapsOf(broker(), store))));
-        var lifecycle = lifecycleOf(parts, housekeeping.description());
+        parts.add(Part.startedBy(() -> StartSummary.logGaps(Port.gapsOf(broker, store))));
+        var lifecycle = lifecycleOf(parts, housekeeping.description);
         this.engines =
-                new Engines(strategy, unitOfWork, requests, recurring, consumers, housekeeping.lookout(), lifecycle);
+                new Engines(strategy, unitOfWork, requests, recurring, consumers, housekeeping.lookout, lifecycle);
     }
 
     /** Returns the parts that start first, up to the relay. */
     private List<Part> connecting(Topology topology, Housekeeping housekeeping) {
         return List.of(
-                Part.startedBy(() -> contact.verify(store, format())),
+                Part.startedBy(() -> contact.verify(store, format)),
                 onceDatabaseIsKnown(housekeeping::requireStableIds),
                 onceDatabaseIsKnown(housekeeping::reportArchive),
-                Part.startedBy(() -> contact.connect(broker(), topology, housekeeping.changes()))
-                        .at(DISCONNECT, broker()::close),
+                Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes))
+                        .at(DISCONNECT, broker::close),
                 onceDatabaseIsKnown(housekeeping::startTrends),
                 Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));
     }
@@ -156,10 +156,10 @@ final class WithStore extends Assembly {
                         types,
                         store.answers(),
                         new Horizon(store, environment),
-                        format(),
+                        format,
                         unitOfWork,
                         source,
-                        watch(),
+                        watch,
                         relay::instances,
                         memory,
                         archiving::isInRepair,

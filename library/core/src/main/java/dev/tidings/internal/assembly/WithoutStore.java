@@ -31,23 +31,23 @@ final class WithoutStore extends Assembly {
         if (!blueprint.application().sagas().isEmpty()) throw needsStore("Sagas need");
         if (!blueprint.application().projections().isEmpty()) throw needsStore("A projection needs");
 
-        var strategy = messaging().confirmed();
-        var unitOfWork = messaging().unitOfWork(transactions, strategy);
-        var requests = messaging().requests(broker(), format(), transactions, environment);
+        var strategy = messaging.confirmed();
+        var unitOfWork = messaging.unitOfWork(transactions, strategy);
+        var requests = messaging.requests(broker, format, transactions, environment);
         var recurring = new RecurringEngine(blueprint.application().recurring(), null, partsOfTicks(unitOfWork));
         var subscriptions = subscriptionsWith(List.of());
-        HostedService.introduce(broker(), false, null, subscriptions);
+        HostedService.introduce(broker, false, null, subscriptions);
         var consumers = new Consumers(
                 subscriptions, partsOfConsumers(unitOfWork, new AddedExchanges(null, subscriptions)), null);
-        var lookout = new Lookout(broker(), null, workOf(consumers, recurring, List::of), environment);
+        var lookout = new Lookout(broker, null, workOf(consumers, recurring, List::of), environment);
         var housekeeper = new Housekeeper(environment);
         addSampler(
                 housekeeper,
-                new Sampler.Sources(broker(), null, consumers::states, watch(), () -> null, lookout::all, Set::of));
+                new Sampler.Sources(broker, null, consumers::states, watch, () -> null, lookout::all, Set::of));
 
         var topology = topologyOf(consumers);
         var parts = new ArrayList<Part>();
-        parts.add(Part.startedBy(() -> contact.connect(broker(), topology)).at(DISCONNECT, broker()::close));
+        parts.add(Part.startedBy(() -> contact.connect(broker, topology)).at(DISCONNECT, broker::close));
         parts.addAll(working(requests, consumers, housekeeper, recurring));
         var lifecycle = lifecycleOf(parts, descriptionOf(subscriptions));
         this.engines = new Engines(strategy, unitOfWork, requests, recurring, consumers, lookout, lifecycle);

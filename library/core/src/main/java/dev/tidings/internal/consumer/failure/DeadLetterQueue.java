@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Copies messages to {@code <queue>.dlq}, and describes the failure in additional headers. */
-public final class DeadLetterQueue {
+public record DeadLetterQueue(Broker broker, String name, Environment environment) {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
@@ -30,16 +30,6 @@ public final class DeadLetterQueue {
      * ours.
      */
     private static final int LARGEST_ORIGINAL_HEADERS = 64 * 1024;
-
-    private final Broker broker;
-    private final String name;
-    private final Environment environment;
-
-    public DeadLetterQueue(Broker broker, String name, Environment environment) {
-        this.broker = broker;
-        this.name = name;
-        this.environment = environment;
-    }
 
     @Override
     public String toString() {

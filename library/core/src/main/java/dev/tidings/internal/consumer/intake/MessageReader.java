@@ -24,17 +24,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the messages of one queue. Thread-safe. */
-public final class MessageReader {
+/**
+ * Decodes the messages of one queue. Thread-safe.
+ *
+ * @param bare null if the queue has no bare messages
+ * @param raw null if the queue has no handler for a pattern
+ */
+public record MessageReader(
+        MessageFormat format,
+        HandledTypes handled,
+        Limits limits,
+        @Nullable BareMessages bare,
+        @Nullable RawMessages raw,
+        ForeignRecords records) {
 
     private static final MessageTypes NONE = MessageTypes.of(List.of());
-
-    private final MessageFormat format;
-    private final HandledTypes handled;
-    private final Limits limits;
-    private final @Nullable BareMessages bare;
-    private final @Nullable RawMessages raw;
-    private final ForeignRecords records;
 
     /** Creates a reader of envelopes, for which each type is unknown. */
     public MessageReader(MessageFormat format, Limits limits) {
@@ -45,25 +49,6 @@ public final class MessageReader {
                 null,
                 null,
                 new ForeignRecords(false));
-    }
-
-    /**
-     * @param bare null if the queue has no bare messages
-     * @param raw null if the queue has no handler for a pattern
-     */
-    public MessageReader(
-            MessageFormat format,
-            HandledTypes handled,
-            Limits limits,
-            @Nullable BareMessages bare,
-            @Nullable RawMessages raw,
-            ForeignRecords records) {
-        this.records = records;
-        this.bare = bare;
-        this.raw = raw;
-        this.format = format;
-        this.handled = handled;
-        this.limits = limits;
     }
 
     /** Returns the names of the handled types, with their {@linkplain BareMessages#otherNames other names}. */
