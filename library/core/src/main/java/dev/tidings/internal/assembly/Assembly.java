@@ -129,7 +129,9 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
      */
     public abstract Store storeFor(String what);
 
-    public abstract boolean hasStore();
+    public boolean hasStore() {
+        return this instanceof WithStore;
+    }
 
     /** @throws ConfigurationException without a store */
     public abstract EventStore events();

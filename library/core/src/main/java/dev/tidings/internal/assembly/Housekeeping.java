@@ -84,20 +84,20 @@ final class Housekeeping {
         this.archive = parts.archiving().addChoresTo(housekeeper, name, queues);
     }
 
-    void requireStableIds(boolean isDatabaseUp) {
-        if (archive != null && isDatabaseUp) archive.requireStableIds();
+    void requireStableIds() {
+        if (archive != null && instance.contact.isDatabaseUp()) archive.requireStableIds();
     }
 
-    void reportArchive(boolean isDatabaseUp) {
-        if (archive != null && isDatabaseUp) archive.start();
+    void reportArchive() {
+        if (archive != null && instance.contact.isDatabaseUp()) archive.start();
     }
 
-    void startTrends(boolean isDatabaseUp) {
-        if (trends != null) trends.start(isDatabaseUp);
+    void startTrends() {
+        if (trends != null) trends.start(instance.contact.isDatabaseUp());
     }
 
-    void startRecorder(boolean isDatabaseUp) {
-        if (recorder != null) recorder.start(isDatabaseUp);
+    void startRecorder() {
+        if (recorder != null) recorder.start(instance.contact.isDatabaseUp());
     }
 
     private @Nullable ChangeWatch newChanges(String name) {

@@ -88,8 +88,8 @@ final class WithStore extends Assembly {
             parts.add(Part.startedBy(sagas::start)
                     .at(STOP_LOOPS, sagas::stop)
                     .waitingAt(AWAIT_LOOPS, left -> sagas.awaitEnd(left.get())));
-        parts.add(onceDatabaseIsKnown(housekeeping::startRecorder));
-        parts.add(onceDatabaseIsKnown(housekeeping::reportArchive));
+        parts.add(Part.startedBy(housekeeping::startRecorder));
+        parts.add(Part.startedBy(housekeeping::reportArchive));
         parts.add(dueWatch(consumers, sagas));
         parts.addAll(working(requests, consumers, housekeeping.housekeeper, recurring));
         for (var each : history) parts.add(Part.startedBy(each::start).at(DISCONNECT, each::close));
@@ -106,17 +106,12 @@ final class WithStore extends Assembly {
     private List<Part> connecting(Topology topology, Housekeeping housekeeping) {
         return List.of(
                 Part.startedBy(() -> contact.verify(store, format)),
-                onceDatabaseIsKnown(housekeeping::requireStableIds),
-                onceDatabaseIsKnown(housekeeping::reportArchive),
+                Part.startedBy(housekeeping::requireStableIds),
+                Part.startedBy(housekeeping::reportArchive),
                 Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes))
                         .at(DISCONNECT, broker::close),
-                onceDatabaseIsKnown(housekeeping::startTrends),
+                Part.startedBy(housekeeping::startTrends),
                 Part.startedBy(relay::start).at(STOP_PUBLISHING, () -> relay.close(RELAY_CLOSES_WITHIN)));
-    }
-
-    /** @param start takes whether the database has answered */
-    private Part onceDatabaseIsKnown(Consumer<Boolean> start) {
-        return Part.startedBy(() -> start.accept(contact.isDatabaseUp()));
     }
 
     private Part dueWatch(Consumers consumers, @Nullable SagaEngine sagas) {
@@ -185,11 +180,6 @@ final class WithStore extends Assembly {
     @Override
     public Store storeFor(String what) {
         return store;
-    }
-
-    @Override
-    public boolean hasStore() {
-        return true;
     }
 
     @Override

@@ -68,11 +68,6 @@ final class WithoutStore extends Assembly {
     }
 
     @Override
-    public boolean hasStore() {
-        return false;
-    }
-
-    @Override
     public EventStore events() {
         throw needsStore("The event store needs");
     }

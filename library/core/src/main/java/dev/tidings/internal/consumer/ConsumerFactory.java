@@ -7,7 +7,6 @@ import dev.tidings.internal.consumer.concurrency.IsolationGate;
 import dev.tidings.internal.consumer.concurrency.PauseGate;
 import dev.tidings.internal.consumer.concurrency.RateGate;
 import dev.tidings.internal.consumer.concurrency.Stopping;
-import dev.tidings.internal.consumer.failure.BrokerFailureSink;
 import dev.tidings.internal.consumer.failure.DeadLetterQueue;
 import dev.tidings.internal.consumer.failure.FailureClassifier;
 import dev.tidings.internal.consumer.failure.FailureClassifier.Destination;
@@ -52,8 +51,9 @@ final class ConsumerFactory {
     private final Consumers.@Nullable StoreParts store;
     private final IsolationGate isolation;
     private final ConnectionLimiter limiter;
-    private final List<ReturnReader> returnReaders = new ArrayList<>();
-    private final Map<String, Inlet> inlets = new HashMap<>();
+    // Of the consumers that were built so far.
+    final List<ReturnReader> returnReaders = new ArrayList<>();
+    final Map<String, Inlet> inlets = new HashMap<>();
 
     /**
      * The choices for one queue.
@@ -161,15 +161,6 @@ final class ConsumerFactory {
                 reporting(sink, subscription, gates));
     }
 
-    /** Returns those of the consumers that were built so far. */
-    List<ReturnReader> returnReaders() {
-        return List.copyOf(returnReaders);
-    }
-
-    Map<String, Inlet> inlets() {
-        return inlets;
-    }
-
     private Inlet inletOf(QueueSubscription subscription) {
         var inlet = new Inlet(subscription, parts.broker());
         inlets.put(subscription.queue(), inlet);
@@ -178,9 +169,7 @@ final class ConsumerFactory {
 
     private Pipeline pipelineOf(QueueSubscription subscription, HandledTypes handled, Deduplication deduplication) {
         var queue = subscription.queue();
-        var handlers = Handlers.of(
-                        handled, subscription.handlings(), store == null ? null : store.answers(), parts.format())
-                .and(subscription.handlers().byPattern(), parts.format());
+        var handlers = new Handlers(handled, subscription, store == null ? null : store.answers(), parts.format());
         boolean isOnce = store != null && (subscription.isOnce() || subscription.isOwn());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter, isOnce);
         var report = new AttemptReport(queue, parts.listeners(), parts.counts().of(queue), parts.environment());
@@ -224,7 +213,6 @@ final class ConsumerFactory {
     }
 
     private FailureSink sinkAtBroker(QueueSubscription subscription) {
-        var deadLetters = new DeadLetterQueue(parts.broker(), subscription.deadLetterQueue(), parts.environment());
-        return new BrokerFailureSink(deadLetters, parts.environment());
+        return new DeadLetterQueue(parts.broker(), subscription.deadLetterQueue(), parts.environment());
     }
 }

@@ -94,8 +94,8 @@ public final class Consumers {
         }
         var factory = new ConsumerFactory(parts, store);
         this.consumers = subscriptions.stream().map(factory::consumerOf).toList();
-        this.retries = factory.returnReaders();
-        this.inlets = factory.inlets();
+        this.retries = factory.returnReaders;
+        this.inlets = factory.inlets;
         this.store = store;
         this.pauses = store == null ? null : new PauseWatch(store.pauses(), consumers, parts.watch(), environment);
     }

@@ -55,10 +55,6 @@ public final class RecurringEngine {
         return positions;
     }
 
-    public boolean isEmpty() {
-        return tasks.isEmpty();
-    }
-
     public void start() {
         tasks.forEach(BackgroundTask::start);
     }

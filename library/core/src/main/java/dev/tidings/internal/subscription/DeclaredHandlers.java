@@ -3,25 +3,32 @@ package dev.tidings.internal.subscription;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.BatchHandler;
+import dev.tidings.ConfigurationException;
 import dev.tidings.MessageHandler;
 import dev.tidings.internal.handler.AllowedReplies;
 import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.handler.NothingToUndo;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers of one subscription, for types and for patterns. */
-public record DeclaredHandlers(Map<HandlerKey, Handling> byType, PatternHandlings byPattern) {
+/** The handlers of one subscription, for types and for patterns. The order of adding patterns does not matter. */
+public record DeclaredHandlers(Map<HandlerKey, Handling> byType, SortedMap<RoutePattern, Handling> byPattern) {
 
-    static final DeclaredHandlers NONE = new DeclaredHandlers(Map.of(), PatternHandlings.NONE);
+    static final DeclaredHandlers NONE =
+            new DeclaredHandlers(Map.of(), new TreeMap<>(Comparator.comparing(RoutePattern::announced)));
 
     public DeclaredHandlers {
         byType = Map.copyOf(byType);
+        byPattern = Collections.unmodifiableSortedMap(byPattern);
     }
 
     Handling of(HandlerKey key) {
@@ -34,12 +41,15 @@ public record DeclaredHandlers(Map<HandlerKey, Handling> byType, PatternHandling
         return new DeclaredHandlers(more, byPattern);
     }
 
+    /** @throws ConfigurationException if a message could match two patterns, because it takes effect only once */
     DeclaredHandlers with(String queue, RoutePattern pattern, Handling handling) {
-        return new DeclaredHandlers(byType, byPattern.with(queue, pattern, handling));
-    }
-
-    DeclaredHandlers and(String queue, PatternHandlings more) {
-        return new DeclaredHandlers(byType, byPattern.and(queue, more));
+        for (var known : byPattern.keySet())
+            if (known.overlaps(pattern))
+                throw new ConfigurationException("Subscription " + queue + ": a message can match both " + known
+                        + " and " + pattern + ". Use one pattern, or give the newer one a queue of its own.");
+        var more = new TreeMap<>(byPattern);
+        more.put(pattern, handling);
+        return new DeclaredHandlers(byType, more);
     }
 
     DeclaredHandlers replacing(Handling old, Handling next) {
@@ -52,7 +62,9 @@ public record DeclaredHandlers(Map<HandlerKey, Handling> byType, PatternHandling
             UnaryOperator<MessageHandler<?>> wrapping, @Nullable UnaryOperator<BatchHandler<?>> ofLists) {
         var wrapped = new LinkedHashMap<HandlerKey, Handling>();
         byType.forEach((key, handling) -> wrapped.put(key, handling.around(wrapping, ofLists)));
-        return new DeclaredHandlers(wrapped, byPattern.around(wrapping));
+        var patterns = new TreeMap<>(byPattern);
+        patterns.replaceAll((pattern, handling) -> handling.around(wrapping));
+        return new DeclaredHandlers(wrapped, patterns);
     }
 
     Map<HandlerKey, Handling> replyingTo(AllowedReplies replies) {
@@ -75,7 +87,7 @@ public record DeclaredHandlers(Map<HandlerKey, Handling> byType, PatternHandling
     }
 
     boolean takesSingleMessages() {
-        return !byPattern.patterns().isEmpty() || !byType.values().stream().allMatch(Handling::takesLists);
+        return !byPattern.isEmpty() || !byType.values().stream().allMatch(Handling::takesLists);
     }
 
     boolean hasIntents() {

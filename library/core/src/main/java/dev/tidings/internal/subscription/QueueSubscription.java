@@ -176,7 +176,7 @@ public final class QueueSubscription implements Subscription {
     }
 
     public Set<RoutePattern> patterns() {
-        return handlers.byPattern().patterns();
+        return handlers.byPattern().keySet();
     }
 
     private QueueSubscription with(Class<?> type, Handling handling) {
@@ -358,9 +358,12 @@ public final class QueueSubscription implements Subscription {
         var second = from(other);
         var both = this;
         for (var entry : second.handlers.byType().entrySet()) both = both.with(entry.getKey(), entry.getValue());
+        var all = both.handlers;
+        for (var entry : second.handlers.byPattern().entrySet())
+            all = all.with(queue, entry.getKey(), entry.getValue());
         return new QueueSubscription(
                 queue,
-                both.handlers.and(queue, second.handlers.byPattern()),
+                all,
                 settingsBeside(second).and(second.settingsBeside(this), queue),
                 reach.and(second.reach, queue));
     }

@@ -31,17 +31,6 @@ public final class Messaging {
         this.publisher = new ConfirmedPublisher(broker, factory);
     }
 
-    /** Returns messaging without interceptors. */
-    public static Messaging of(
-            URI source,
-            Broker broker,
-            MessageFormat format,
-            MessageTypes types,
-            MessageTracing tracing,
-            Environment environment) {
-        return of(source, broker, format, types, tracing, Interception.NONE, environment);
-    }
-
     /** @param source becomes the {@code source} of every message published here */
     public static Messaging of(
             URI source,

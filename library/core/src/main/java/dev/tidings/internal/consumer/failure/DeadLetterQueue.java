@@ -1,7 +1,9 @@
 package dev.tidings.internal.consumer.failure;
 
 import dev.tidings.Subscription;
+import dev.tidings.UnavailableException;
 import dev.tidings.deadletter.DeadLetterHeaders;
+import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
@@ -20,8 +22,11 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies messages to {@code <queue>.dlq}, and describes the failure in additional headers. */
-public record DeadLetterQueue(Broker broker, String name, Environment environment) {
+/**
+ * Parks messages in {@code <queue>.dlq}: all without a store, otherwise only those that the store cannot hold.
+ * Additional headers describe the failure.
+ */
+public record DeadLetterQueue(Broker broker, String name, Environment environment) implements FailureSink {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
@@ -32,12 +37,15 @@ public record DeadLetterQueue(Broker broker, String name, Environment environmen
     private static final int LARGEST_ORIGINAL_HEADERS = 64 * 1024;
 
     @Override
-    public String toString() {
-        return name;
+    public void store(InboundMessage message, Failure failure) {
+        var outcome = park(message.incoming(), failure, environment.now());
+        if (!(outcome instanceof PublishOutcome.Confirmed))
+            throw new UnavailableException("queue " + name + " did not accept the message: " + outcome);
+        log.warn("parked {} in {}: {}: {}", message, name, failure.reason(), failure.detail());
+        message.done();
     }
 
-    /** Publishes a copy and returns the verdict. The caller may settle the original only after a confirm. */
-    PublishOutcome park(IncomingMessage original, Failure failure, Instant firstFailure) {
+    private PublishOutcome park(IncomingMessage original, Failure failure, Instant firstFailure) {
         var properties = original.properties().headers(headers(original, failure, firstFailure));
         var copy = new OutgoingMessage("", name, properties, original.body());
         // The broker always gives a verdict, and in bounded time.

@@ -1,8 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
-import dev.tidings.Message;
-import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;
+import java.time.Instant;
 import java.util.function.Supplier;
 
 /** The decision of the {@link Deduplication} whether a handler runs. */
@@ -29,20 +28,12 @@ public sealed interface Admission {
      */
     record Stored(Supplier<InboundMessage> adoption) implements Admission {}
 
-    /**
-     * No handler runs: the inbox no longer knows whether the message took effect.
-     *
-     * @param reason a code for the dead letter
-     */
-    record Refuse(String reason, String detail) implements Admission {
-
-        static Refuse tooOld(Message<?> message) {
-            return new Refuse(
-                    "too-old-to-deduplicate", "its time " + message.time() + " is older than the inbox remembers");
-        }
+    /** No handler runs: the inbox no longer knows whether a message of this time took effect. */
+    record TooOld(Instant time) implements Admission {
 
         public Failure asFailure(int attempts) {
-            return new Failure(attempts, reason, LogText.of(detail), null, null, null);
+            var detail = "its time " + time + " is older than the inbox remembers";
+            return new Failure(attempts, "too-old-to-deduplicate", detail, null, null, null);
         }
     }
 }

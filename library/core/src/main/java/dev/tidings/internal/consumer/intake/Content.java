@@ -1,5 +1,7 @@
 package dev.tidings.internal.consumer.intake;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tidings.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -15,5 +17,17 @@ public record Content(
 
     Content(@Nullable Message<?> message, @Nullable Throwable failure) {
         this(message, failure, false);
+    }
+
+    /** Returns at least the envelope, or throws the failure. */
+    public Message<?> requireEnvelope() throws Exception {
+        if (message == null) throw thrown();
+        return message;
+    }
+
+    /** Returns the failure for the caller to throw. */
+    public Exception thrown() {
+        if (failure instanceof Error error) throw error;
+        return (Exception) requireNonNull(failure);
     }
 }

@@ -92,7 +92,7 @@ public final class IdempotentReceiver implements Deduplication {
             case SEEN -> skipDuplicate(inbound, message);
             case WAITING ->
                 copies.freeIdFor(inbound) ? admit(inbound, message) : copies.takeOverOrSkip(inbound, message);
-            case FORGOTTEN -> Admission.Refuse.tooOld(message);
+            case FORGOTTEN -> new Admission.TooOld(message.time());
             case BLOCKED -> waitsBehind(inbound, message) ? Admission.SKIP : copies.begin(inbound, message);
             case UNSEEN -> copies.begin(inbound, message);
         };

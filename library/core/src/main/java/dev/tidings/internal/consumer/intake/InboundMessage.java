@@ -336,7 +336,7 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
 
         @Override
         public void abandon() {
-            returns.drop(claim);
+            returns.forget(claim);
         }
 
         @Override

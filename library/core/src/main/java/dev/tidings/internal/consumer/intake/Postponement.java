@@ -1,7 +1,5 @@
 package dev.tidings.internal.consumer.intake;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.tidings.Subscription;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.store.Failure;
@@ -37,13 +35,11 @@ public record Postponement(StoredCopies copies, Deduplication deduplication) {
      * @throws Exception if the message cannot be read, or if the database fails
      */
     public @Nullable Failure move(InboundMessage inbound, int attempts) throws Exception {
-        var content = inbound.content();
-        var message = content.message();
-        if (message == null) throw thrown(requireNonNull(content.failure()));
+        var message = inbound.content().requireEnvelope();
         var known = deduplication.lookUp(message);
         return switch (known) {
             case SEEN -> null;
-            case FORGOTTEN -> Admission.Refuse.tooOld(message).asFailure(attempts + 1); // nothing checks it later
+            case FORGOTTEN -> new Admission.TooOld(message.time()).asFailure(attempts + 1); // nothing checks it later
             case WAITING, BLOCKED, UNSEEN -> {
                 var note = new Failure(attempts, REASON, DETAIL, null, null, Duration.ZERO);
                 yield copies.postpone(inbound, known, note) ? null : move(inbound, attempts);
@@ -80,10 +76,5 @@ public record Postponement(StoredCopies copies, Deduplication deduplication) {
     public static Failure outOfTurn(int attempts, int deaths, Duration delay) {
         var detail = "another tick was running; this is not an attempt";
         return new Failure(attempts, deaths, REASON, detail, null, null, delay, false);
-    }
-
-    private static Exception thrown(Throwable failure) {
-        if (failure instanceof Error error) throw error;
-        return (Exception) failure;
     }
 }

@@ -9,8 +9,6 @@ import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.internal.consumer.concurrency.Gates;
-import dev.tidings.internal.consumer.concurrency.IsolationGate;
-import dev.tidings.internal.consumer.concurrency.Stopping;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Claimed;
@@ -63,10 +61,10 @@ public final class ReturnReader {
     private final Returns returns;
     private final int most;
     private final MessageReader messages;
-    private final Stopping stopping;
+
     private final Gates gates;
     private final BreakerGate gate;
-    private final IsolationGate isolation;
+
     private final Environment environment;
     private final Map<Long, Claimed> held = new ConcurrentHashMap<>();
     private final BackgroundTask task;
@@ -87,10 +85,10 @@ public final class ReturnReader {
         this.returns = returns;
         this.most = 2 * subscription.concurrency();
         this.messages = messages;
-        this.stopping = gates.stopping();
+
         this.gates = gates;
         this.gate = gates.breaker();
-        this.isolation = gates.isolation();
+
         this.task = BackgroundTask.of(
                 queue + "-returns", environment, new FailurePauses(AFTER_FAILURE, LONGEST_AFTER_FAILURE), this::read);
         this.environment = environment;
@@ -160,18 +158,16 @@ public final class ReturnReader {
         if (claim.message().blocks() || (mayHaveMore && held.size() <= most / 2)) wake();
     }
 
-    /** Forgets a claim without a known outcome. When its lease ends, the message comes back as a suspect. */
-    void drop(Claimed claim) {
-        forget(claim);
-    }
-
-    /** Removes this claim only, because the message may already be held under a later one. */
-    private void forget(Claimed claim) {
+    /**
+     * Forgets this claim only, because the message may already be held under a later one. Without a known outcome, the
+     * message comes back as a suspect when its lease ends.
+     */
+    void forget(Claimed claim) {
         if (held.remove(claim.id(), claim)) giveTurnBack(claim);
     }
 
     private void giveTurnBack(@Nullable Claimed gone) {
-        if (gone != null && gone.suspectedPoison()) isolation.giveTurnBack();
+        if (gone != null && gone.suspectedPoison()) gates.isolation().giveTurnBack();
     }
 
     /** @throws SQLException if the store did not take the failure; the claim is still held then */
@@ -189,11 +185,6 @@ public final class ReturnReader {
         if (environment.nanoTime() + after.toNanos() - nextLook < 0) wake();
     }
 
-    /** Gives back waiting messages. A waiting suspect would keep the suspects of all queues from running. */
-    private void giveBack(List<InboundMessage> waiting) {
-        waiting.forEach(InboundMessage::giveBack);
-    }
-
     void giveBack(Claimed claim) {
         ended(claim);
         try {
@@ -209,7 +200,7 @@ public final class ReturnReader {
     }
 
     private Duration read() throws SQLException {
-        var sleep = stopping.begun() ? renewThoseUnderWay() : read(requireNonNull(receiver));
+        var sleep = gates.stopping().begun() ? renewThoseUnderWay() : read(requireNonNull(receiver));
         nextLook = environment.nanoTime() + sleep.toNanos();
         return sleep;
     }
@@ -240,7 +231,7 @@ public final class ReturnReader {
 
     /** Renews the claims of running handlers at shutdown, until their time is up. */
     private Duration renewThoseUnderWay() throws SQLException {
-        if (held.isEmpty() || stopping.timeIsUp()) {
+        if (held.isEmpty() || gates.stopping().timeIsUp()) {
             task.stop();
             return Duration.ZERO;
         }
@@ -250,20 +241,18 @@ public final class ReturnReader {
 
     private void renewInTime() throws SQLException {
         if (environment.nanoTime() - renewed <= LEASE.toNanos() / 3) return;
-        renew();
-        renewed = environment.nanoTime();
-    }
 
-    private void renew() throws SQLException {
         var now = List.copyOf(held.values());
         if (!now.isEmpty()) returns.renew(now, LEASE);
+        renewed = environment.nanoTime();
     }
 
     /** Claims due messages and returns the sleep until the next look. */
     private Duration claim(Receiver receiver) throws SQLException {
         if (gates.areShut()) {
             lacksProbe = false;
-            giveBack(receiver.takeWaiting());
+            // A waiting suspect would keep the suspects of all queues from running.
+            receiver.takeWaiting().forEach(InboundMessage::giveBack);
             return LONGEST_SLEEP;
         }
         retryAfterOutage();
@@ -289,7 +278,7 @@ public final class ReturnReader {
     }
 
     private Returns.Due claim(int limit, Receiver receiver) throws SQLException {
-        boolean hasTurn = isolation.takeTurn();
+        boolean hasTurn = gates.isolation().takeTurn();
         try {
             var due = returns.claim(queue, limit, hasTurn ? 1 : 0, LEASE);
             mayHaveMore = due.claims().size() >= limit;
@@ -300,7 +289,7 @@ public final class ReturnReader {
             }
             return due;
         } finally {
-            if (hasTurn) isolation.giveTurnBack();
+            if (hasTurn) gates.isolation().giveTurnBack();
         }
     }
 

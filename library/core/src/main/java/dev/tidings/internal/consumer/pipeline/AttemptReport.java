@@ -19,21 +19,9 @@ import org.slf4j.LoggerFactory;
  * Logs and counts the outcome of each attempt, and tells the listeners. Dead letters are logged where they are
  * stored. Thread-safe.
  */
-public final class AttemptReport {
+public record AttemptReport(String queue, Listeners listeners, MessageCounts.OfQueue counts, Environment environment) {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
-
-    private final String queue;
-    private final Listeners listeners;
-    private final MessageCounts.OfQueue counts;
-    private final Environment environment;
-
-    public AttemptReport(String queue, Listeners listeners, MessageCounts.OfQueue counts, Environment environment) {
-        this.queue = queue;
-        this.listeners = listeners;
-        this.counts = counts;
-        this.environment = environment;
-    }
 
     private record Ended(
             String queue,

@@ -40,8 +40,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
     /** @throws Exception if the message cannot be read, its handler fails, or broker or database do not answer */
     public AttemptOutcome run(Attempt attempt) throws Exception {
         var content = attempt.message().contentForAttempt();
-        var message = content.message();
-        if (message == null) throw thrown(requireNonNull(content.failure()));
+        var message = content.requireEnvelope();
         return LogContext.around(
                 message, () -> parts.deduplication().inTurn(message, () -> run(attempt, message, content)));
     }
@@ -49,7 +48,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
     private AttemptOutcome run(Attempt attempt, Message<?> message, Content content) throws Exception {
         return switch (admit(attempt, message)) {
             case Admission.Handle() -> {
-                var bound = handlerOf(attempt, message, content.failure());
+                var bound = handlerOf(attempt, message, content);
                 try (var turn = turnOf(attempt, message)) {
                     if (turn == null) yield outOfTurn(attempt, message);
                     yield parts.calls()
@@ -63,7 +62,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             case Admission.Duplicate() -> answerAgain(attempt, message, content);
             case Admission.Skip() -> SKIPPED;
             case Admission.Stored(var adoption) -> new AttemptOutcome.Stored(adoption);
-            case Admission.Refuse refusal -> new AttemptOutcome.Failed(refusal.asFailure(attempt.number()));
+            case Admission.TooOld old -> new AttemptOutcome.Failed(old.asFailure(attempt.number()));
         };
     }
 
@@ -101,12 +100,12 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
                         }));
     }
 
-    private Handling.Bound handlerOf(Attempt attempt, Message<?> message, @Nullable Throwable unreadable)
-            throws Exception {
+    private Handling.Bound handlerOf(Attempt attempt, Message<?> message, Content content) throws Exception {
+        var unreadable = content.failure();
         if (unreadable == null)
             return parts.handlers().of(message, attempt.message().incoming());
         var keeper = unreadable instanceof UnknownTypeException ? rules.keeperOfUnknown(message.type()) : null;
-        if (keeper == null) throw thrown(unreadable);
+        if (keeper == null) throw content.thrown();
         return Handling.boundTo(keeper);
     }
 
@@ -198,10 +197,5 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             handler.on(message, tx);
             return message;
         });
-    }
-
-    private static Exception thrown(Throwable failure) {
-        if (failure instanceof Error error) throw error;
-        return (Exception) failure;
     }
 }

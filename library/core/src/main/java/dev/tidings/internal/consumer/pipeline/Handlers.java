@@ -6,7 +6,7 @@ import dev.tidings.RawData;
 import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.subscription.HandlerKey;
-import dev.tidings.internal.subscription.PatternHandlings;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
@@ -21,44 +21,25 @@ import org.jspecify.annotations.Nullable;
 public final class Handlers {
 
     private final HandledTypes types;
-    private final Map<HandlerKey, Handling.Bound> byType;
-    private final Map<RoutePattern, Handling.Bound> byPattern;
-    private final Map<HandlerKey, BatchHandler<?>> ofLists;
-
-    private Handlers(
-            HandledTypes types,
-            Map<HandlerKey, Handling.Bound> byType,
-            Map<RoutePattern, Handling.Bound> byPattern,
-            Map<HandlerKey, BatchHandler<?>> ofLists) {
-        this.types = types;
-        this.ofLists = Map.copyOf(ofLists);
-        this.byType = Map.copyOf(byType);
-        this.byPattern = byPattern;
-    }
+    private final Map<HandlerKey, Handling.Bound> byType = new HashMap<>();
+    private final Map<RoutePattern, Handling.Bound> byPattern = new LinkedHashMap<>();
+    private final Map<HandlerKey, BatchHandler<?>> ofLists = new HashMap<>();
 
     /**
      * A handler of a sealed interface handles each record below it.
      *
      * @param answers null if no command is answered
      */
-    public static Handlers of(
-            HandledTypes types, Map<HandlerKey, Handling> handlings, @Nullable Answers answers, MessageFormat format) {
-        var handlers = new HashMap<HandlerKey, Handling.Bound>();
-        var ofLists = new HashMap<HandlerKey, BatchHandler<?>>();
+    public Handlers(
+            HandledTypes types, QueueSubscription subscription, @Nullable Answers answers, MessageFormat format) {
+        this.types = types;
         var shared = new IdentityHashMap<Handling, Handling.Bound>(); // so that one list holds all types of its handler
-        handlings.forEach((key, handling) -> {
-            handlers.put(key, shared.computeIfAbsent(handling, each -> each.with(answers, format)));
+        subscription.handlings().forEach((key, handling) -> {
+            byType.put(key, shared.computeIfAbsent(handling, each -> each.with(answers, format)));
             var ofList = handling.listHandler();
             if (ofList != null) ofLists.put(key, ofList);
         });
-        return new Handlers(types, handlers, Map.of(), ofLists);
-    }
-
-    /** Returns these handlers together with those for patterns. */
-    public Handlers and(PatternHandlings patterns, MessageFormat format) {
-        var bound = new LinkedHashMap<>(byPattern);
-        patterns.byPattern().forEach((pattern, handling) -> bound.put(pattern, handling.with(null, format)));
-        return new Handlers(types, byType, bound, ofLists);
+        subscription.handlers().byPattern().forEach((pattern, each) -> byPattern.put(pattern, each.with(null, format)));
     }
 
     boolean takeLists() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.EventType;
 import dev.tidings.Message;
+import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.transaction.Messaging;
 import dev.tidings.internal.transaction.UnitOfWork;
@@ -43,6 +44,7 @@ final class TransactionSteps {
                         new TextFormat(),
                         MessageTypes.of(List.of(Noted.class)),
                         MessageTracing.NONE,
+                        Interception.NONE,
                         Environment.system())
                 .unitOfWork(fixture.transactions(), new StoreInTest());
     }
