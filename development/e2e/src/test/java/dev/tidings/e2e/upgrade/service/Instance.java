@@ -83,16 +83,19 @@ final class Instance {
 
     /** Places orders until the process ends. A transaction that fails ends the process, and thus the test. */
     void placeOrders(Tidings tidings, BiConsumer<Connection, Placed> also) throws SQLException, InterruptedException {
-        while (true) if (!placeOrder(tidings, also)) Thread.sleep(50);
+        while (true) {
+            placeOrder(tidings, also);
+            Thread.sleep(50); // a full load would only starve the instance that starts
+        }
     }
 
-    private synchronized boolean placeOrder(Tidings tidings, BiConsumer<Connection, Placed> also) throws SQLException {
-        if (stopped) return false;
+    private synchronized void placeOrder(Tidings tidings, BiConsumer<Connection, Placed> also) throws SQLException {
+        if (stopped) return;
         try (var connection = pool.getConnection();
                 var statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             var row = statement.executeQuery(NEXT);
-            if (!row.next()) return false;
+            if (!row.next()) return;
             var order = new Order(row.getInt(1), row.getInt(2));
             var placed = new Placed("customer-" + order.customer(), order, row.getInt(3));
             note(connection, "placed", order);
@@ -104,7 +107,6 @@ final class Instance {
                                     .correlation(Correlation.of(order.key()))
                                     .extension("tenant", "north"));
             connection.commit();
-            return true;
         }
     }
 
