@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
@@ -78,12 +77,20 @@ class JavadocSummaryTest {
     }
 
     private static List<Path> javaFiles() throws IOException {
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            return all.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !file.toString().contains("/target/"))
-                    .filter(file -> !ROOT.relativize(file).toString().startsWith("."))
-                    .sorted()
-                    .toList();
+        var sources = new ArrayList<Path>();
+        collect(ROOT, sources);
+        return sources.stream().sorted().toList();
+    }
+
+    /** Stays out of the build's folders, in which other tests delete files meanwhile. */
+    private static void collect(Path directory, List<Path> sources) throws IOException {
+        try (var entries = Files.newDirectoryStream(directory)) {
+            for (var entry : entries) {
+                var name = entry.getFileName().toString();
+                if (name.endsWith(".java")) sources.add(entry);
+                else if (Files.isDirectory(entry) && !name.matches("\\..*|target|node_modules"))
+                    collect(entry, sources);
+            }
         }
     }
 }
