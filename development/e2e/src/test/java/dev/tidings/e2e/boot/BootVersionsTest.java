@@ -10,7 +10,6 @@ import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,15 +39,12 @@ class BootVersionsTest {
     @TempDir
     static Path directory;
 
-    private static UserProjects projects;
     private static EmbeddedDatabase server;
     private static RabbitNode node;
 
     @BeforeAll
-    static void resolveAndStartTheServers() throws Exception {
-        var all = new ArrayList<>(Boot.SUPPORTED);
-        all.add(Boot.OLD_ANNOTATIONS);
-        projects = new UserProjects(all);
+    static void startTheServers() throws Exception {
+
         server = EmbeddedDatabase.at(directory)
                 .programs(SharedPrograms.POSTGRESQL)
                 .port(0)
@@ -95,7 +91,8 @@ class BootVersionsTest {
         var factory = new ConnectionFactory();
         factory.setUri(node.uri() + "/" + name);
 
-        try (var application = start(boot, name, url);
+        var projects = new UserProjects(List.of(boot));
+        try (var application = start(projects, boot, name, url);
                 var connection = factory.newConnection()) {
             application.awaitStart();
             assertThat(projects.directoryOf(boot).resolve("class-path.txt"))
@@ -125,7 +122,8 @@ class BootVersionsTest {
 
     @Test
     void with_old_annotations_of_jackson_the_start_names_the_dependency_to_add() throws Exception {
-        try (var application = start(Boot.OLD_ANNOTATIONS, "/", server.jdbcUrl())) {
+        var projects = new UserProjects(List.of(Boot.OLD_ANNOTATIONS));
+        try (var application = start(projects, Boot.OLD_ANNOTATIONS, "/", server.jdbcUrl())) {
             application.awaitEnd();
 
             assertThat(application.log())
@@ -213,7 +211,8 @@ class BootVersionsTest {
                 .isEqualTo(texts(database, "select tidings.store_version()::text"));
     }
 
-    private static RunningApplication start(Boot boot, String vhost, String url) throws Exception {
+    private static RunningApplication start(UserProjects projects, Boot boot, String vhost, String url)
+            throws Exception {
         return new RunningApplication(
                 projects.directoryOf(boot),
                 projects.build(boot),

@@ -90,7 +90,6 @@ class TutorialTest {
     }
 
     @Test
-    @Tag("sample")
     void the_starter_for_rabbitmq_needs_only_the_address(@TempDir Path data) throws Exception {
         build(pom -> withStarter("rabbitmq", pom));
 
@@ -103,7 +102,6 @@ class TutorialTest {
     }
 
     @Test
-    @Tag("sample")
     void the_starter_for_kafka_needs_only_the_address() throws Exception {
         build(pom -> withStarter("kafka", pom));
 

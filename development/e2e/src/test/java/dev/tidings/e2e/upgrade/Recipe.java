@@ -64,6 +64,14 @@ final class Recipe {
         if (Files.exists(jar)) Files.copy(jar, to.resolve(jar.getFileName()));
     }
 
+    /** Returns the classes to which the recipe moves types. */
+    static List<String> targets() throws IOException {
+        return MOVE.matcher(Files.readString(FILE))
+                .results()
+                .map(move -> move.group(2))
+                .toList();
+    }
+
     /** Returns current source with the imports of the first release. */
     static String withOldImports(String source) throws IOException {
         var old = source;

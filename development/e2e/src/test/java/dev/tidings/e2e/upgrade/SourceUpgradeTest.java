@@ -86,13 +86,11 @@ class SourceUpgradeTest {
     }
 
     @Test
-    @Tag("sample")
     void every_public_type_and_renamed_method_is_found(@TempDir Path classes) throws IOException {
         Tools.compile(Tools.files(JAVA.resolve("sample"), ".java"), Tools.CLASS_PATH, classes);
     }
 
     @Test
-    @Tag("sample")
     void other_things_that_are_named_tidings_stay() {
         assertThat(JAVA.resolve("sample/Calls.java"))
                 .content(UTF_8)
@@ -105,7 +103,6 @@ class SourceUpgradeTest {
     }
 
     @Test
-    @Tag("sample")
     void settings_and_build_files_change_only_where_they_must_and_only_once() throws IOException {
         for (var sample : Tools.files(SAMPLES, "")) {
             if (sample.toString().endsWith(".java")) continue;
@@ -117,7 +114,6 @@ class SourceUpgradeTest {
     }
 
     @Test
-    @Tag("sample")
     void line_ends_byte_order_marks_and_encodings_stay() {
         assertThat(JAVA.resolve("sample/Windows.java"))
                 .hasBinaryContent(after(WINDOWS_JAVA).getBytes(UTF_8));
