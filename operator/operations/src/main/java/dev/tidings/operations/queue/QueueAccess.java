@@ -2,7 +2,7 @@ package dev.tidings.operations.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.tidings.internal.ports.QueueAdmin;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.BrokerAccess;
 import dev.tidings.operations.access.DatabaseAccess;
@@ -86,7 +86,7 @@ public interface QueueAccess {
 
     private static QueueSession sessionOf(List<Broker> brokers) {
         var admins = brokers.stream()
-                .map(each -> requireNonNull(each.adapterPort(QueueAdmin.class)))
+                .map(each -> requireNonNull(Port.QUEUE_ADMIN.in(each)))
                 .toList();
         return new QueueSession(brokers.getFirst().system(), admins, () -> brokers.forEach(Broker::close));
     }
