@@ -96,7 +96,7 @@ final class WithStore extends Assembly {
         parts.add(Part.startedBy(projections::start)
                 .at(STOP_LOOPS, projections::stop)
                 .waitingAt(AWAIT_HANDLERS, left -> projections.close(left.get())));
-        parts.add(Part.startedBy(() -> StartSummary.logGaps(Port.gapsOf(broker, store))));
+        parts.add(Part.startedBy(() -> StartSummary.logGaps(Port.gapsOf(broker, store, sagas != null))));
         var lifecycle = lifecycleOf(parts, housekeeping.description);
         this.engines =
                 new Engines(strategy, unitOfWork, requests, recurring, consumers, housekeeping.lookout, lifecycle);

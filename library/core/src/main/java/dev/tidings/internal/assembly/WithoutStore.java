@@ -26,8 +26,9 @@ final class WithoutStore extends Assembly {
     WithoutStore(Blueprint blueprint) {
         super(blueprint, Transactions::none, List.of(), null);
         if (blueprint.observers().recordHistory()) throw needsStore("recordHistory needs");
-        if (blueprint.observers().contracts() != null) throw needsStore("announceContracts needs");
         if (blueprint.settings().archive() != null) throw needsStore("The archive needs");
+        if (blueprint.observers().contracts() != null) throw needsStore("announceContracts needs");
+
         if (!blueprint.application().sagas().isEmpty()) throw needsStore("Sagas need");
         if (!blueprint.application().projections().isEmpty()) throw needsStore("A projection needs");
 

@@ -91,6 +91,7 @@ public final class Consumers {
         for (var subscription : subscriptions) {
             requireFit(subscription, parts);
             if (store == null) requireFitWithoutStore(subscription);
+            else warnOfShortLists(subscription, parts);
         }
         var factory = new ConsumerFactory(parts, store);
         this.consumers = subscriptions.stream().map(factory::consumerOf).toList();
@@ -108,7 +109,7 @@ public final class Consumers {
             refuseMove(subscription, ", because it is a broadcast. Remove formerly.");
         }
         subscription.rules().requireBatchesAreWanted();
-        warnOfShortLists(subscription, parts);
+
         warnOfSeveralSources(subscription, parts.broker());
         warnOfMissingSubjects(subscription);
     }

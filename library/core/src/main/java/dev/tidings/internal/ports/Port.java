@@ -53,7 +53,7 @@ public record Port<A, P>(Class<P> type, String without) {
     }
 
     /** Returns what a service with a store lacks on these adapters. */
-    public static List<String> gapsOf(Broker broker, Store store) {
+    public static List<String> gapsOf(Broker broker, Store store, boolean hasSagas) {
         var records = store.serviceRecords();
         return Stream.of(
                         QUEUE_ADMIN.gapIn(broker),
@@ -63,7 +63,7 @@ public record Port<A, P>(Class<P> type, String without) {
                         ARCHIVE.gapIn(records),
                         INSTANCES.gapIn(store.troubles()),
                         RESERVATIONS.gapIn(store.outbox().outbox()),
-                        SAGA_VERSIONS.gapIn(store.sagaWaits()))
+                        hasSagas ? SAGA_VERSIONS.gapIn(store.sagaWaits()) : Optional.<String>empty())
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -91,6 +91,10 @@ abstract sealed class Batch {
 
     List<Item> transact(HandlerCall call, Filling filling) throws Exception {
         return call.unitOfWork().callAll(transaction -> {
+            // The application's Transactions may run the work again, and only the last run commits.
+            handled.clear();
+            swallowed.clear();
+            logLines.clear();
             filling.of(transaction);
             parts.deduplication().note(transaction::connection, messages(handled));
             return handled;
