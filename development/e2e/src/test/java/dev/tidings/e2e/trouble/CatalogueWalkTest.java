@@ -53,7 +53,7 @@ class CatalogueWalkTest {
 
     private static Ward.Transport transportOf(TroubleKind kind) {
         if (KafkaCases.all().containsKey(kind)) return Ward.Transport.KAFKA;
-        return kind == TroubleKind.SNAPSHOT_OLD || kind == TroubleKind.QUEUE_SHARED || kind == TroubleKind.RISKY_SETUP
+        return kind == TroubleKind.SNAPSHOT_OLD || kind == TroubleKind.QUEUE_SHARED
                 ? Ward.Transport.POSTGRES
                 : Ward.Transport.RABBITMQ;
     }

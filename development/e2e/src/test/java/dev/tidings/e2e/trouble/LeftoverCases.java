@@ -11,6 +11,7 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.util.Map;
 
@@ -42,9 +43,15 @@ final class LeftoverCases {
         ward.start();
         ward.publish(new UserCreated("ada"));
         var pool = ward.closeLater(ward.servers().pool(ward.servers().database().port(), 4));
+        var elsewhere = new ForwardingBroker(InMemoryBroker.create().connect()) {
+            @Override
+            public String system() {
+                return "kafka";
+            }
+        };
         var other = ward.closeLater(Tidings.builder()
                 .source("urn:test:" + ward.name())
-                .broker(InMemoryBroker.create().connect())
+                .broker(elsewhere)
                 .store(PostgresStore.of(pool, ward.name()))
                 .format(CloudEventsJson.format())
                 .build());
