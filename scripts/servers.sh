@@ -23,8 +23,10 @@ apt_install_without_start() {
 # Succeeds unless a person at a terminal declines to install these packages.
 may_install() {
     local answer=''
-    [ -t 0 ] && [ -t 2 ] || return 0
-    read -r -p "Install Debian's $* with sudo apt-get? No service is started. [y/N] " answer || true
+    [ -t 0 ] || return 0
+    # The person may have sent the output to a file.
+    printf '%s' "Install Debian's $* with sudo apt-get? No service is started. [y/N] " >/dev/tty || return
+    read -r answer || true
     [[ $answer == [yY]* ]]
 }
 

@@ -39,7 +39,8 @@ class PackageInstallationTest {
         program("bash", "touch " + installed);
         program(
                 "launcher",
-                "exec /bin/bash -c '. " + Checkout.file("scripts/servers.sh") + "; install_packages pgbouncer'");
+                "exec /bin/bash -c '. " + Checkout.file("scripts/servers.sh")
+                        + "; install_packages pgbouncer' >/dev/null 2>&1");
         var launcher = programs.resolve("launcher").toString();
         var builder =
                 new ProcessBuilder(hasTerminal ? List.of("script", "-qc", launcher, "/dev/null") : List.of(launcher));
