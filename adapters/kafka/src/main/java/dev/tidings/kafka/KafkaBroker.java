@@ -15,7 +15,7 @@ import java.util.Set;
  * A factory for a {@link Broker} on Apache Kafka. An exchange is a topic, a queue is a consumer group, and the subject of
  * a message is the key of its record. The instances of a service share a queue by partition.
  *
- * <p>A wrapper of this broker must forward all its methods. Otherwise messages lose their keys, and so their order.
+ * <p>A wrapper of this broker must forward all its methods. Otherwise messages lose their keys, and so their order. The broker warns of that.
  */
 public final class KafkaBroker {
     private KafkaBroker() {}

@@ -104,6 +104,8 @@ final class KafkaClient implements Broker, KafkaOperations.Source {
 
     @Override
     public CompletionStage<PublishOutcome> publish(OutgoingMessage message) {
+        // Tidings itself sends only dead letters this way.
+        if (!message.routingKey().endsWith(".dlq")) cluster.keyTypes().publishedWithoutKey();
         return publish(message, null, true);
     }
 

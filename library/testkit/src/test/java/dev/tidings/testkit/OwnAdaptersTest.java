@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.EventType;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
+import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Store;
 import dev.tidings.testkit.internal.simulation.ReferenceFormat;
@@ -70,6 +71,24 @@ class OwnAdaptersTest {
             tidings.publisher().publish(new Moved(1));
 
             await().until(() -> calls.get() == 1);
+        }
+    }
+
+    @Test
+    void a_move_that_the_store_cannot_record_is_reported() {
+        var admin = Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {QueueAdmin.class}, (self, method, arguments) -> null);
+        var moving = new ForwardingBroker(broker.connect()) {
+            @Override
+            public <T> @Nullable T adapterPort(Class<T> port) {
+                return port.isInstance(admin) ? port.cast(admin) : null;
+            }
+        };
+        var renamed = Subscription.of(QUEUE).formerly("old.queue").on(Moved.class, (message, tx) -> {});
+        try (var tidings = service(store, renamed).broker(moving).build()) {
+            tidings.start();
+
+            assertThat(tidings.troubles().toString()).contains("risky-setup", "formerly has no effect", "old.queue");
         }
     }
 

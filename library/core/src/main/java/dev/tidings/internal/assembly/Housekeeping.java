@@ -24,7 +24,9 @@ import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.RetentionKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.trouble.Lookout;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.internal.trouble.TroubleNotes;
 import dev.tidings.spi.store.Store;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The periodic jobs of an instance with a store: they record it, watch it and clean up after it. Thread-safe. */
 final class Housekeeping {
@@ -73,7 +76,8 @@ final class Housekeeping {
         if (changes != null) housekeeper.add("changes", changes);
         var sharing = SharedQueueWatch.of(instance.broker, store, name, instance.source, subscriptions);
         if (sharing != null) housekeeper.add("readers", sharing);
-        var work = instance.workOf(parts.consumers(), parts.recurring(), () -> troublesWith(sharing));
+        var ignored = changes == null ? ignoredMoves() : List.<Trouble>of();
+        var work = instance.workOf(parts.consumers(), parts.recurring(), () -> troublesWith(ignored, sharing));
         this.lookout = new Lookout(instance.broker, store, work, instance.environment);
         addChores();
         if (recorder != null) instance.messaging.published().whenNew(housekeeper.add("description", recorder));
@@ -145,8 +149,23 @@ final class Housekeeping {
                 instance.environment::nanoTime);
     }
 
-    private List<Trouble> troublesWith(@Nullable SharedQueueWatch sharing) {
+    /** A broker that cannot move either is mostly that of a test, so it gets only the warning. */
+    private List<Trouble> ignoredMoves() {
         var all = new ArrayList<Trouble>();
+        for (var each : subscriptions) {
+            var formerly = QueueSubscription.from(each).identity().formerly();
+            if (formerly == null || formerly.isEmpty()) continue;
+            var text =
+                    "formerly has no effect, so the messages of " + formerly + " can stay behind or take effect twice."
+                            + " This store cannot record a move. A wrapper of a store must return serviceRecords() unchanged.";
+            LoggerFactory.getLogger(Subscription.class).warn("queue={}: {}", each.queue(), text);
+            all.add(TroubleKind.RISKY_SETUP.at(each.queue(), 1, text));
+        }
+        return Port.QUEUE_ADMIN.in(instance.broker) == null ? List.of() : all;
+    }
+
+    private List<Trouble> troublesWith(List<Trouble> lasting, @Nullable SharedQueueWatch sharing) {
+        var all = new ArrayList<>(lasting);
         if (changes != null) all.addAll(changes.troubles());
         if (sharing != null) all.addAll(sharing.troubles());
         if (changes != null && !instance.messaging.published().all().isEmpty())

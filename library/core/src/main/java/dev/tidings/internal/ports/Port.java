@@ -24,8 +24,10 @@ public record Port<A, P>(Class<P> type, String without) {
     public static final Port<Broker, ReaderTags> READER_TAGS =
             new Port<>(ReaderTags.class, "the names by which two services on one queue are found");
     public static final Port<Broker, QueueReaders> QUEUE_READERS = new Port<>(QueueReaders.class, "");
-    public static final Port<Broker, HostedService.Host> HOST = new Port<>(HostedService.Host.class, "");
-    public static final Port<Broker, DeclaredTypes> DECLARED_TYPES = new Port<>(DeclaredTypes.class, "");
+    public static final Port<Broker, HostedService.Host> HOST =
+            new Port<>(HostedService.Host.class, "the copy of its bindings in the database");
+    public static final Port<Broker, DeclaredTypes> DECLARED_TYPES =
+            new Port<>(DeclaredTypes.class, "one type of key for each topic, which the order needs");
     public static final Port<Broker, LocalDelivery> LOCAL_DELIVERY = new Port<>(LocalDelivery.class, "");
     public static final Port<ServiceRecords, ChangeRecords> CHANGES =
             new Port<>(ChangeRecords.class, "the guard against renamed queues, and formerly");
@@ -55,9 +57,12 @@ public record Port<A, P>(Class<P> type, String without) {
     /** Returns what a service with a store lacks on these adapters. */
     public static List<String> gapsOf(Broker broker, Store store, boolean hasSagas) {
         var records = store.serviceRecords();
+        boolean hasKeys = broker.capabilities().contains(Broker.Capability.KEYS);
         return Stream.of(
                         QUEUE_ADMIN.gapIn(broker),
                         READER_TAGS.gapIn(broker),
+                        hasKeys ? HOST.gapIn(broker) : Optional.<String>empty(),
+                        hasKeys ? DECLARED_TYPES.gapIn(broker) : Optional.<String>empty(),
                         CHANGES.gapIn(records),
                         NOTES.gapIn(records),
                         ARCHIVE.gapIn(records),
