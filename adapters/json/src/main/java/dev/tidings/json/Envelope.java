@@ -15,6 +15,9 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,6 +33,15 @@ final class Envelope {
     private static final Pattern APP_ID = Pattern.compile("[A-Za-z0-9._~:/@-]{1,255}");
 
     private static final long FEWEST_MILLIS = 100_000_000_000L;
+
+    /** Java's pattern Z and strftime's %z write +0100, and PostgreSQL writes +01. */
+    private static final DateTimeFormatter ANY_OFFSET = new DateTimeFormatterBuilder()
+            .parseCaseInsensitive()
+            .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+            .parseLenient()
+            .appendOffset("+HH", "Z")
+            .toFormatter(Locale.ROOT)
+            .withResolverStyle(ResolverStyle.STRICT);
 
     private final Form form;
     private final Attributes attributes;
@@ -188,7 +200,7 @@ final class Envelope {
         try {
             return ITU.parseDateTime(text);
         } catch (DateTimeException | IndexOutOfBoundsException e) {
-            return OffsetDateTime.parse(text, DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+            return OffsetDateTime.parse(text, ANY_OFFSET);
         }
     }
 

@@ -110,7 +110,6 @@ class DataTest {
                 "nick   | 4711",
                 "remark | true",
                 "count  | '4711'",
-                "count  | 4711.0",
                 "count  | 47.11",
                 "count  | true",
                 "count  | ''",

@@ -36,6 +36,7 @@ public final class StrictBinding {
                         .setDeserializerModifier(new TimesAsText())
                         .setSerializerModifier(new ElementNulls(allowsNulls)))
                 .addModule(new SimpleModule("tidings-long-numbers").setSerializerModifier(new LongNumbers()))
+                .addModule(new SimpleModule("tidings-whole-numbers").setDeserializerModifier(new WholeNumbers()))
                 .addModule(new MapKeys(mapper))
                 .addModule(Zones.module(mapper))
                 .enable(

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.Month;
 import java.time.OffsetDateTime;
 import java.time.Year;
+import java.time.ZonedDateTime;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ final class TimesAsText extends ValueDeserializerModifier {
     private static final long serialVersionUID = 1;
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9.]+");
+
+    /** Java's pattern Z and strftime's %z write +0100, and PostgreSQL writes +01. */
+    private static final Pattern SHORT_OFFSET = Pattern.compile("(.{10}T[0-9:.]{5,18}[+-][0-9]{2})([0-9]{2})?");
+
+    private static final Set<Class<?>> HAVE_OFFSET = Set.of(Instant.class, OffsetDateTime.class, ZonedDateTime.class);
     private static final Set<Class<?>> NO_TIMES = Set.of(Year.class, Month.class, DayOfWeek.class);
 
     @Override
@@ -69,8 +75,19 @@ final class TimesAsText extends ValueDeserializerModifier {
             if (parser.currentToken() != JsonToken.VALUE_STRING
                     || (!format.hasPattern() && isNumber(parser.getString())))
                 context.reportWrongTokenException(this, JsonToken.VALUE_STRING, "a time is a text");
-            var withoutZone = withoutZone(parser.getString());
-            return withoutZone == null ? super.deserialize(parser, context) : withoutZone;
+            var time = withoutZone(parser.getString());
+            if (time != null) return time;
+            var text = parser.getString();
+            var offset = SHORT_OFFSET.matcher(text);
+            if (format.hasPattern() || !HAVE_OFFSET.contains(type) || !offset.matches())
+                return super.deserialize(parser, context);
+            var minutes = offset.group(2) == null ? "00" : offset.group(2);
+            try (var buffer = context.bufferForInputBuffering(parser)) {
+                buffer.writeString(offset.group(1) + ":" + minutes);
+                try (var complete = buffer.asParserOnFirstToken(context)) {
+                    return super.deserialize(complete, context);
+                }
+            }
         }
 
         /** A whole number is none: it may be seconds or milliseconds. */
