@@ -42,6 +42,26 @@ class RabbitFindingsTest {
     }
 
     @Test
+    void an_ordered_queue_without_a_delivery_limit_is_reported_with_that_argument() throws Exception {
+        var factory = new ConnectionFactory();
+        factory.setUri(node.uri());
+        try (var connection = factory.newConnection("tests");
+                var channel = connection.createChannel()) {
+            channel.queueDeclare(
+                    "terraform.queue",
+                    true,
+                    false,
+                    false,
+                    Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
+        }
+
+        assertThat(operator().doctor("--queue", "terraform.queue").findings("queue-differs"))
+                .singleElement()
+                .asString()
+                .contains("inequivalent arg 'x-delivery-limit'");
+    }
+
+    @Test
     void queues_of_tidings_have_the_right_arguments() throws Exception {
         try (var broker = RabbitBroker.builder(node.uri()).build()) {
             broker.start();

@@ -15,12 +15,14 @@ import java.util.concurrent.TimeoutException;
  */
 final class QueueProbe {
 
+    private static final String SINGLE = "x-single-active-consumer";
+
     /** The arguments of queues that Tidings declares. */
     private static final Map<String, Object> ARGUMENTS =
             Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000);
 
     private static final Map<String, Object> ARGUMENTS_IF_ORDERED =
-            Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000, "x-single-active-consumer", true);
+            Map.of("x-queue-type", "quorum", "x-delivery-limit", 1_000_000_000, SINGLE, true);
 
     private final Connection connection;
     private final boolean comparesArguments;
@@ -58,7 +60,10 @@ final class QueueProbe {
         if (!comparesArguments || !(there instanceof Answer.There)) return there;
         var answer = declare(queue, ARGUMENTS);
         var ifOrdered = answer instanceof Answer.Refused ? declare(queue, ARGUMENTS_IF_ORDERED) : answer;
-        return ifOrdered instanceof Answer.There ? ifOrdered : answer;
+        // The broker names only the first difference. The queue may well be ordered, so that argument is none.
+        boolean isOrdered =
+                answer instanceof Answer.Refused refused && refused.text().contains("'" + SINGLE + "'");
+        return ifOrdered instanceof Answer.There || isOrdered ? ifOrdered : answer;
     }
 
     private Answer declare(String queue, Map<String, Object> arguments) throws IOException, TimeoutException {
