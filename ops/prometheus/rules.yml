@@ -207,6 +207,20 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: unread records of {{ $labels.messaging_destination_name }} are lost"
           action: "Run ./tidings doctor. Repair the subscriber's data, then run ./tidings kafka clear-lost {{ $labels.messaging_destination_name }}."
+      - alert: TidingsTopologyLost
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="topology-lost"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: the broker has lost {{ $labels.messaging_destination_name }}"
+          action: "Run ./tidings doctor and ./tidings audit. Repair the subscribers, then run ./tidings queues clear-lost."
+      - alert: TidingsEventsUnrouted
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="events-unrouted"})
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: events of {{ $labels.messaging_destination_name }} reach no queue any more"
+          action: "Run ./tidings unrouted list. Start the subscriber and send the events again, or dismiss the type."
       - alert: TidingsQueueShared
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="queue-shared"})
         for: 1m

@@ -140,6 +140,20 @@ create table service_saga_step (
     PRIMARY KEY (saga, version, "position")
 );
 
+-- The queues and exchanges that the broker has had for this service.
+create table service_topology (
+    -- queue, exchange or marker. A marker is an exchange that shows whether the broker has kept its data.
+    kind       text not null,
+    name       text not null,
+    transport  text not null,
+    seen_at    timestamptz not null,
+    -- Set if the broker has lost it: when it was last seen before, and when it was back. A person clears them.
+    -- A marker has only the second: the time at which an instance has missed it, until one declares it again.
+    lost_since timestamptz,
+    lost_until timestamptz,
+    PRIMARY KEY (kind, name, transport)
+);
+
 -- The sums of all instances for one queue in one bucket of time. Without a row, the figures are unknown.
 create table service_trend (
     -- The length of the bucket: 1, 30 or 180.

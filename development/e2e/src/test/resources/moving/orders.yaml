@@ -10,4 +10,5 @@ tidings:
   subscriptions:
     "orders.customers":
       type-from: header:__TypeId__
-      id-from: field:id
+      at-least-once: true
+      concurrency: 1

@@ -72,7 +72,7 @@ public final class EventClass<T> {
                 new Route(route.exchange(), route.others(), requireNonNull(routingKey, "routingKey"), route.headers()));
     }
 
-    /** Adds a header as {@link BinaryMode#headers} does, such as another {@code __TypeId__}. */
+    /** Adds a header as {@link BinaryMode#headers} does, such as another {@code __TypeId__}. An empty one is not sent. */
     public EventClass<T> header(String name, String value) {
         var more = new HashMap<>(route.headers());
         more.put(name, value);

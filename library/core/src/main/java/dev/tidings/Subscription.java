@@ -235,9 +235,18 @@ public interface Subscription {
     }
 
     /**
+     * Says that other programs send only one message of each type for each subject, so that its subject may be its id.
+     * Without it, Tidings reports such messages as {@code risky-setup}, because it skips the later ones as duplicates.
+     */
+    default Subscription oncePerSubject() {
+        return QueueSubscription.from(this).oncePerSubject();
+    }
+
+    /**
      * Sets where a bare message has its subject. An {@link #ordered()} subscription needs it. Default: no subject.
      *
-     * <p>A message without a value there has no order. The log reports the first one.
+     * <p>Without a value there, an ordered subscription takes the {@link Subject} of the data. If that is missing too, the
+     * message has no order, and the log reports the first one.
      */
     default Subscription subjectFrom(Place place) {
         return QueueSubscription.from(this).subjectFrom(place);
@@ -302,6 +311,9 @@ public interface Subscription {
      * Continues the work of other queues of this service, for the types that they no longer handle: waiting messages,
      * offsets, duplicate detection, retries, dead letters and order. Use it to rename, split or merge queues. The work
      * moves when the last instance that reads them has stopped, and moves back after a rollback. It needs a store.
+     *
+     * <p>To split a handler, give each part a queue with a new name, and let each name the old queue. Each part then gets
+     * the waiting messages. So does any other new queue of that version that gets the same messages.
      *
      * @param queues none says that this queue does new work, although it looks like a rename
      */

@@ -85,7 +85,9 @@ public final class AsyncApi {
                 channels.set(channelName(contract, exchange), channel(contract, exchange, system));
             messages.set(contract.type(), message(contract, system));
             if (!BinaryForm.headersOf(contract).isObject())
-                schemas.set(className(contract) + "Message", envelope(contract));
+                schemas.set(
+                        className(contract) + "Message",
+                        BinaryForm.isShort(contract) ? shortForm(contract) : envelope(contract));
             addSchemas(schemas, contract);
         }
         return JSON.writeValueAsString(document) + "\n";
@@ -135,6 +137,7 @@ public final class AsyncApi {
         var message = JSON.createObjectNode().put("name", contract.type()).put("title", contract.type());
         boolean isBinary = BinaryForm.headersOf(contract).isObject();
         if (isBinary) message.put("contentType", "application/json").set("headers", headers(contract, system));
+        else if (BinaryForm.isShort(contract)) message.put("contentType", "application/json");
         if (system.equals(KAFKA)) message.putObject("bindings").putObject(KAFKA).set("key", key(contract));
         message.putObject("payload").put("$ref", SCHEMAS + className(contract) + (isBinary ? "" : "Message"));
         return message;
@@ -162,6 +165,17 @@ public final class AsyncApi {
             headers.putObject(declared.getKey()).set("const", declared.getValue());
         if (system.equals(KAFKA)) headers.remove(KEY_TYPE);
         return schema;
+    }
+
+    private static ObjectNode shortForm(Contract contract) {
+        var envelope = JSON.createObjectNode().put("type", "object");
+        var attributes = envelope.putObject("properties");
+        attributes.putObject("id").put("type", "string");
+        attributes.putObject("timestamp").put("type", "string").put("format", "date-time");
+        attributes.putObject("type").put("const", contract.type());
+        attributes.putObject("data").put("$ref", SCHEMAS + className(contract));
+        envelope.putArray("required").add("id").add("timestamp").add("type").add("data");
+        return envelope;
     }
 
     private static ObjectNode envelope(Contract contract) {

@@ -14,9 +14,12 @@ final class BinaryForm {
 
     private static final String KEYWORD = "x-binary-mode";
 
+    private static final String SHORT_FORM = "x-short-form";
+
     private BinaryForm() {}
 
     static ObjectNode addedTo(ObjectNode schema, MessageType type) {
+        if (type.isShortForm()) schema.put(SHORT_FORM, true);
         if (!type.isBinary()) return schema;
         var headers = schema.putObject(KEYWORD);
         new TreeMap<>(type.headers()).forEach(headers::put);
@@ -28,7 +31,14 @@ final class BinaryForm {
         return contract.data().path(KEYWORD);
     }
 
+    static boolean isShort(Contract contract) {
+        return contract.data().has(SHORT_FORM);
+    }
+
     static void compare(Contract before, Contract now, List<String> warnings) {
+        if (isShort(before) != isShort(now))
+            warnings.add((isShort(before) ? "it no longer goes out" : "it now goes out")
+                    + " in the short form: programs without Tidings get another body");
         var old = headersOf(before);
         var current = headersOf(now);
         if (old.isObject() != current.isObject()) {

@@ -138,6 +138,7 @@ public record Contract(
                 && subject.equals(other.subject)
                 && mustRoute == other.mustRoute
                 && BinaryForm.headersOf(this).equals(BinaryForm.headersOf(other))
+                && BinaryForm.isShort(this) == BinaryForm.isShort(other)
                 && isSame(described(), other.described());
     }
 

@@ -1,8 +1,11 @@
 package dev.tidings.json;
 
+import static dev.tidings.internal.publish.BinaryHeaders.BESIDE_SHORT_FORM;
+
 import dev.tidings.MessageProperties;
 import dev.tidings.json.Attributes.Kind;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,22 @@ final class BinaryMode {
             if (found == null) found = new Attributes();
             put(found, name, header.getValue());
         }
+        return found;
+    }
+
+    /**
+     * Returns the attributes that Tidings has sent beside a body in the short form, or null. A program may have copied the
+     * headers of another message, so they count only with the id and the type of the body.
+     */
+    static @Nullable Attributes besideShortForm(MessageProperties properties, Attributes body) {
+        for (var name : List.of("id", "type")) {
+            var inBody = body.value(name);
+            if (inBody == null || !inBody.text().equals(properties.text(BESIDE_SHORT_FORM + name))) return null;
+        }
+        var found = new Attributes();
+        properties.headers().forEach((header, value) -> {
+            if (header.startsWith(BESIDE_SHORT_FORM)) put(found, header.substring(BESIDE_SHORT_FORM.length()), value);
+        });
         return found;
     }
 

@@ -109,6 +109,11 @@ final class CloudEventsFormat implements MessageFormat {
                         : written(message, Form.BINARY));
     }
 
+    @Override
+    public Encoded encodeShortForm(Message<?> message) {
+        return new Encoded("application/json", written(message, Form.PLAIN));
+    }
+
     private byte[] written(Message<?> message, Form form) {
         try {
             var body = writer.write(message, form);
@@ -299,7 +304,13 @@ final class CloudEventsFormat implements MessageFormat {
         var attributes = reader.attributes();
         var structured = isStructured(incoming.properties().contentType()) || attributes.has("specversion");
         var form = structured ? Form.STRUCTURED : Form.PLAIN;
-        var header = new Envelope(form, attributes, incoming, uris).header();
+        var beside = structured ? null : BinaryMode.besideShortForm(incoming.properties(), attributes);
+        var schema = beside == null ? null : beside.value("dataschema");
+        if (schema != null) attributes.put("dataschema", schema.kind(), schema.text()); // for the upcasters
+        var header = (beside == null
+                        ? new Envelope(form, attributes, incoming, uris)
+                        : new Envelope(Form.BINARY, beside, incoming, uris))
+                .header();
         return header.message(reader.data(EnvelopeReader.knownType(types, header), form));
     }
 

@@ -55,7 +55,8 @@ final class EnvelopeWriter {
                 return;
             }
             json.writeStartObject();
-            writeAttributes(json, message);
+            if (form == Form.PLAIN) writeShortAttributes(json, message);
+            else writeAttributes(json, message);
             json.writeName("data");
             binding.write(json, message.data());
             json.writeEndObject();
@@ -71,6 +72,12 @@ final class EnvelopeWriter {
                     message.data().getClass().getName() + " cannot be written as JSON at " + Refusals.path("$.data", e),
                     e);
         }
+    }
+
+    private static void writeShortAttributes(JsonGenerator json, Message<?> message) {
+        json.writeStringProperty("id", message.id());
+        json.writeStringProperty(Attributes.TIMESTAMP, message.time().toString());
+        json.writeStringProperty("type", message.type());
     }
 
     private static void writeAttributes(JsonGenerator json, Message<?> message) {

@@ -4,6 +4,7 @@ import com.rabbitmq.client.Connection;
 import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.internal.background.AllSteps;
+import dev.tidings.internal.ports.KnownTopology;
 import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.internal.ports.ReaderTags;
 import dev.tidings.spi.Broker;
@@ -44,6 +45,7 @@ final class AmqpBroker implements Broker {
     private final Conditions conditions = new Conditions();
     private final Semaphore turnToDeclare = new Semaphore(1, true);
     private final ReaderTags tags = new ReaderTags();
+    private final KnownTopology known = new KnownTopology(Environment.system());
     private final ExistingParts existing;
     private final @Nullable Integer priority;
     private final ConnectionSupervisor publishing;
@@ -63,7 +65,7 @@ final class AmqpBroker implements Broker {
         this.existing = existing;
         this.priority = priority;
         this.publishingSide = new PublishingSide(
-                new DeclaredTopology(topology, existing, conditions, turnToDeclare),
+                new DeclaredTopology(topology, existing, conditions, turnToDeclare, known),
                 limits,
                 this::publishingStatus,
                 this::publishingEnded,
@@ -168,6 +170,7 @@ final class AmqpBroker implements Broker {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == KnownTopology.class) return port.cast(known);
         if (port == ReaderTags.class) return port.cast(tags);
         return port == QueueAdmin.class ? port.cast(admin) : null;
     }
@@ -177,7 +180,7 @@ final class AmqpBroker implements Broker {
         if (closed) return new BrokerStatus.Stopped();
         if (!consumingSide.readers.isEmpty() && consuming.status() instanceof BrokerStatus.Disconnected down)
             return down;
-        return publishing.status();
+        return known.shown(publishing.status());
     }
 
     @Override
@@ -187,7 +190,7 @@ final class AmqpBroker implements Broker {
 
     @Override
     public boolean takesMessages() {
-        return !closed && publishing.status() instanceof BrokerStatus.Connected;
+        return !closed && publishing.status() instanceof BrokerStatus.Connected && !known.isHolding();
     }
 
     @Override
@@ -210,7 +213,7 @@ final class AmqpBroker implements Broker {
                 Thread.ofPlatform().daemon().name("tidings-acks").factory());
 
         ConsumingSide(TopologyMode mode) {
-            this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare);
+            this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare, known);
         }
 
         @Override

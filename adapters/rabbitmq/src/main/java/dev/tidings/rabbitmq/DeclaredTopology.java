@@ -7,7 +7,9 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerRefusalException;
 import dev.tidings.ConfigurationException;
 import dev.tidings.TopologyConflictException;
+import dev.tidings.internal.ports.KnownTopology;
 import dev.tidings.internal.ports.Removal;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,6 +45,7 @@ final class DeclaredTopology {
     private final TopologyMode mode;
     private final ExistingParts existing;
     private final Conditions conditions;
+    private final LostParts lostParts;
     private final Map<Topology, CompletableFuture<Void>> requests = new LinkedHashMap<>(); // guarded by this
     private final Map<TopologyPart, Place> places = new LinkedHashMap<>(); // guarded by this
 
@@ -52,6 +55,12 @@ final class DeclaredTopology {
 
     /** @param turn one permit, which the connections of a client share */
     DeclaredTopology(TopologyMode mode, ExistingParts existing, Conditions conditions, Semaphore turn) {
+        this(mode, existing, conditions, turn, new KnownTopology(Environment.system()));
+    }
+
+    DeclaredTopology(
+            TopologyMode mode, ExistingParts existing, Conditions conditions, Semaphore turn, KnownTopology known) {
+        this.lostParts = new LostParts(known, mode);
         this.turn = turn;
         this.mode = mode;
         this.existing = existing;
@@ -63,6 +72,10 @@ final class DeclaredTopology {
         private boolean inPlace;
         private boolean isUnchecked; // logged once
         private @Nullable ConfigurationException refused; // in the last attempt
+    }
+
+    LostParts lostParts() {
+        return lostParts;
     }
 
     synchronized CompletableFuture<Void> add(Topology topology) {
@@ -164,9 +177,11 @@ final class DeclaredTopology {
             inPlace(part);
             return;
         }
+        lostParts.lookFor(connection, part);
         try (var channel = Channels.open(connection)) {
             if (mode == TopologyMode.VERIFY) part.verify(channel);
             else part.declare(channel);
+            lostParts.found(part);
             inPlace(part);
         } catch (IOException | ShutdownSignalException e) {
             var refusal = Refusal.of(e);

@@ -143,7 +143,7 @@ record RabbitQueueAdmin(
     }
 
     /** RabbitMQ also answers 404 for a queue whose node or process is down. */
-    private static boolean isOutage(Refusal refusal) {
+    static boolean isOutage(Refusal refusal) {
         return switch (refusal.code()) {
             case Refusal.NO_ANSWER, AMQP.INTERNAL_ERROR -> true;
             case AMQP.NOT_FOUND ->

@@ -30,6 +30,7 @@ final class DeclaredHeaders {
     static Map<String, String> of(EventClass<?> declared) {
         var all = new HashMap<>(declared.headers());
         all.putIfAbsent("__TypeId__", declared.type().getName());
+        all.remove("__TypeId__", "");
         return checked(
                 declared.type(),
                 all.entrySet().stream()

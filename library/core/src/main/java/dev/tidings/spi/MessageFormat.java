@@ -35,6 +35,17 @@ public interface MessageFormat {
     }
 
     /**
+     * Writes the body of a message in the {@linkplain dev.tidings.ShortForm short form}. Tidings adds the attributes as
+     * headers, and {@link #decode} must read them there. Otherwise as {@link #encode}.
+     *
+     * @throws ConfigurationException if this format has no short form
+     */
+    default Encoded encodeShortForm(Message<?> message) {
+        throw new ConfigurationException(getClass().getName() + " has no short form. Remove @ShortForm from "
+                + message.data().getClass().getName() + ", or use another format.");
+    }
+
+    /**
      * Returns the texts and whole numbers in a body, by their {@linkplain dev.tidings.Place#field paths}. A path without
      * such a value is absent. An empty body has no fields.
      *

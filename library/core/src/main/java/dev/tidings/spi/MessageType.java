@@ -2,6 +2,7 @@ package dev.tidings.spi;
 
 import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
+import dev.tidings.ShortForm;
 import dev.tidings.internal.text.KeyText;
 import java.net.URI;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class MessageType {
     private final Route route;
     private final Data data;
     private final List<String> exchanges;
+    private final boolean isShortForm;
 
     /** @param headers null in structured mode */
     record Route(
@@ -41,6 +43,7 @@ public final class MessageType {
         this.dataschema = URI.create("urn:tidings:schema:" + TypeDeclaration.withoutMajor(name) + ":" + version);
         this.route = route;
         this.data = data;
+        this.isShortForm = data.type().isAnnotationPresent(ShortForm.class);
         this.exchanges = Stream.concat(Stream.of(route.exchange()), route.others().stream())
                 .distinct()
                 .toList();
@@ -130,6 +133,11 @@ public final class MessageType {
     /** Returns whether messages go out in {@linkplain dev.tidings.BinaryMode binary mode}. */
     public boolean isBinary() {
         return route.headers() != null;
+    }
+
+    /** Returns whether messages go out in the {@linkplain ShortForm short form}. */
+    public boolean isShortForm() {
+        return isShortForm;
     }
 
     /** Returns the headers that {@link dev.tidings.BinaryMode} declares, by name. */

@@ -7,6 +7,7 @@ import dev.tidings.Correlation;
 import dev.tidings.EventClass;
 import dev.tidings.EventType;
 import dev.tidings.ReplyType;
+import dev.tidings.ShortForm;
 import dev.tidings.Subject;
 import dev.tidings.internal.records.Marks;
 import dev.tidings.internal.records.RecordAdvice;
@@ -148,6 +149,8 @@ final class TypeDeclaration {
                     dataClass,
                     "has the malformed type name '" + name + "'; a name is lower-case segments of letters, digits and "
                             + "dashes, at least two, separated by dots: user.created");
+        if (route.headers() != null && dataClass.isAnnotationPresent(ShortForm.class))
+            throw invalid(dataClass, "has both @BinaryMode and @ShortForm; keep one");
         var fullVersion = checkedVersion();
         try {
             return new MessageType(name, fullVersion, kind, checkedRoute(placeholders), data);

@@ -6,6 +6,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.EventType;
 import dev.tidings.Personal;
 import dev.tidings.ReplyType;
+import dev.tidings.ShortForm;
 import dev.tidings.Subject;
 import dev.tidings.internal.records.ClassGraph;
 import dev.tidings.internal.records.RecordAdvice;
@@ -21,7 +22,7 @@ final class UnmarkedClass {
         if (type.isPrimitive() || type == Object.class || type == Record.class)
             throw new ConfigurationException(
                     type.getName() + " cannot be an EventClass. Declare the class of each event.");
-        for (var mark : List.of(EventType.class, CommandType.class, ReplyType.class, BinaryMode.class))
+        for (var mark : List.of(EventType.class, CommandType.class, ReplyType.class, BinaryMode.class, ShortForm.class))
             if (type.isAnnotationPresent(mark))
                 throw new ConfigurationException(
                         type.getName() + " has both @" + mark.getSimpleName() + " and an EventClass. Keep one.");

@@ -50,7 +50,7 @@ class QueuesCommandTest {
         execute("insert into tidings.service_binding values ('urn:a', 'tower', 'cracked', 'bells', 'split')");
         block("tower", "cracked");
         block("tower", "rung");
-        assertThat(operator.run("queues", "list").out()).containsPattern("tower +bindings +1 +0 +0 +cracked");
+        assertThat(operator.run("queues", "list").out()).containsPattern("tower +bindings +1 +0 +0 +0 +cracked");
         assertEnds("queues unbind tower", 3, "tidings queues unbind tower --discard --because TEXT");
         assertEnds("queues unbind tower --discard", 2, "needs a reason");
         assertEnds("queues unbind tower --type rung", 3, "no leftover binding of rung");
@@ -152,7 +152,7 @@ class QueuesCommandTest {
         execute("""
         drop table tidings.service_revision, tidings.service_declaration, tidings.service_link, tidings.service_dropped,
                    tidings.service_broker_note, tidings.archive, tidings.archive_state, tidings.archive_instance,
-                   tidings.archive_queue cascade;
+                   tidings.archive_queue, tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology cascade;
         create or replace function tidings.store_version() returns int language sql as 'select 24'""");
 
         assertEnds("queues list", 1, "--after 24");
@@ -161,6 +161,73 @@ class QueuesCommandTest {
         assertThat(operator.doctor().out())
                 .contains("--after 24", "queue-paused")
                 .doesNotContain("check-failed");
+    }
+
+    @Test
+    void the_verbs_work_on_the_tables_of_preview_5() throws SQLException {
+        execute("""
+        drop table tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology;
+        create or replace function tidings.store_version() returns int language sql as 'select 29'""");
+
+        assertEnds("queues remove old", 0, "Removed");
+        assertEnds("unrouted list", 0, "No event");
+        assertThat(operator.doctor().out()).contains("--after 29").doesNotContain("check-failed");
+    }
+
+    @Test
+    void scheduled_and_outbox_rows_count_in_each_named_database(Parts parts) throws SQLException {
+        var unsent = """
+        insert into tidings.scheduled (source, message_id, due_at, lane, must_route, exchange, routing_key, type, time,
+                                       content_type, correlation_id, body)
+        select 'urn:b', key, now() + interval '14 days', 1, false, exchange, key, type, now(), '', '', ''
+          from (values ('bells', 'cracked', 'cracked'), ('bells', 'rung', 'rung'), ('', 'old', 'cast')) v (exchange, key, type);
+        insert into tidings.outbox (lane, id, must_route, exchange, routing_key, message_id, source, type, time,
+                                    content_type, correlation_id, body)
+        values (1, 1, false, 'bells', 'cast', '1', 'urn:b', 'cast', now(), '', '', '')""";
+        var own = operator;
+        execute(unsent);
+        var first = source.getUrl();
+        leaveSomethingOver(parts);
+        operator = operator.with("TIDINGS_DATABASE_URL_2", first)
+                .with("TIDINGS_DATABASE_USER_2", parts.database().user())
+                .with("TIDINGS_DATABASE_PASSWORD_2", parts.database().password());
+        execute(unsent);
+
+        assertThat(own.run("queues", "list").out())
+                .containsPattern("tower +bindings +0 +0 +0 +1 ")
+                .contains("queues forget QUEUE");
+        assertEnds("queues unbind tower", 3, "Scheduled or in an outbox: 2.");
+        assertEnds("queues remove old", 3, "Scheduled or in an outbox: 4.");
+        execute("delete from tidings.scheduled");
+        operator = operator.with("TIDINGS_DATABASE_PASSWORD_2", "wrong");
+        assertEnds("queues unbind tower", 3, "An unknown number may be scheduled");
+        assertEnds("queues unbind tower" + DISCARD, 0, "Unbound");
+    }
+
+    @Test
+    void the_doctor_names_the_commands_that_end_a_loss_and_send_kept_events() throws SQLException {
+        execute("""
+        insert into tidings.service_topology values ('queue', 'tower', 'postgresql', now(), now() - interval '1 hour', now());
+        select tidings.outbox_routes_report('[{"type": "rung", "exchange": "bells", "routing_key": "rung",
+                                               "has_reached": true, "is_reached": false, "missed": 1}]');
+        select tidings.outbox_unrouted_keep(1::smallint, null, 'bells', 'rung', 'rung', '1', 'urn:a', 'rung', now(), '', '',
+                                            null, null, '')""");
+        assertThat(operator.doctor().out())
+                .contains("queues clear-lost --schema tidings", "unrouted send rung --schema tidings");
+
+        assertEnds("queues clear-lost other", 3, "No loss is reported for other");
+        assertEnds("queues clear-lost --schema tidings", 0, "Cleared reports: 1.");
+        assertEnds("unrouted list", 0, "reaches nobody any more");
+        assertEnds("unrouted send rung --schema tidings", 3, "after the newer events of their subjects");
+        assertEnds("unrouted send rung --yes", 0, "Back in the outbox: 1 event.");
+        assertEnds("unrouted dismiss rung", 2, "needs a reason");
+        assertEnds("unrouted dismiss rung --because obsolete", 0, "Dismissed");
+        assertEnds("unrouted list", 0, "needs no subscriber");
+        assertEnds("unrouted watch rung", 0, "Watched");
+        assertEnds("unrouted send unknown --yes", 3, "No event of unknown");
+
+        assertThat(operator.doctor().out()).doesNotContain("topology-lost", "events-unrouted");
+        assertThat(column("message_id from tidings.outbox")).containsExactly("1");
     }
 
     private void assertEnds(String call, int exitCode, String text) {

@@ -13,6 +13,10 @@ import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
 import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.operations.Service;
+import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.queue.Leftovers;
+import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.rabbitmq.RabbitBroker;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -38,6 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdviceTest {
 
     public record Audited(String account, int number) {}
+
+    public record Checked(String account, int number) {}
 
     abstract static class Past {
 
@@ -135,7 +142,7 @@ class AdviceTest {
         }
 
         @Test
-        void another_service_takes_an_empty_queue_under_its_name() {
+        void another_service_takes_an_empty_queue_under_its_name() throws Exception {
             leaveBacklog(old);
             runEmpty();
 
@@ -148,6 +155,16 @@ class AdviceTest {
                 bank.publish(10);
                 bank.awaitEachOnce();
             }
+            bank.publish(10);
+            var former = bank.start();
+            assertThat(Bank.awaitTrouble(former, "queue-left")).contains("queues forget " + bank.queue("a"));
+
+            new Leftovers(
+                            new Service(bank.name, bank.pool, bank.name),
+                            QueueAccess.of(new EnvironmentVariables(Map.of())))
+                    .forget(bank.queue("a"), "ada", "it has moved");
+
+            await().untilAsserted(() -> assertThat(former.troubles()).isEmpty());
         }
 
         @ParameterizedTest
@@ -269,6 +286,44 @@ class AdviceTest {
         @Tag("faults")
         void a_split_repeats_nothing_with_earliest() {
             split("earliest");
+        }
+
+        @Test
+        @Tag("faults")
+        void an_event_moves_to_another_topic_over_a_backlog_and_keeps_its_order() {
+            var audits = new CopyOnWriteArrayList<Integer>();
+            var former = bank.on("audits")
+                    .ordered()
+                    .on(
+                            Audited.class,
+                            (message, tx) -> audits.add(message.data().number()));
+            var moved = bank.on("checks")
+                    .ordered()
+                    .on(
+                            Checked.class,
+                            (message, tx) -> audits.add(message.data().number()));
+            Supplier<Tidings.Builder> both = () -> builder("latest")
+                    .event(EventClass.of(Checked.class, "bank.checked")
+                            .exchange(bank.name + ".checks")
+                            .subject(Checked::account));
+            try (var first = bank.start(builder("latest"), former)) {
+                first.stopConsuming();
+                for (int i = 0; i < 100; i++) first.publisher().publish(new Audited("account-" + i % 10, i));
+            }
+
+            bank.store.pauses().pause(bank.queue("checks"), "waits for the old topic");
+            bank.store.pauses().pause(bank.queue("audits"), "keeps the backlog for this test");
+            var second = bank.start(both.get(), former, moved);
+            for (int i = 100; i < 200; i++) second.publisher().publish(new Checked("account-" + i % 10, i));
+            bank.store.pauses().resume(bank.queue("audits"));
+            await().until(() -> audits.size() >= 100 && bank.count("unhandled") == 0);
+            bank.store.pauses().resume(bank.queue("checks"));
+
+            await().untilAsserted(() -> assertThat(audits).containsExactlyInAnyOrderElementsOf(upTo(200)));
+            assertThat(audits.stream()
+                            .collect(Collectors.groupingBy(number -> number % 10))
+                            .values())
+                    .allSatisfy(line -> assertThat(line).isSorted());
         }
 
         private void split(String reset) {

@@ -154,6 +154,12 @@ final class Bank implements AfterEachCallback {
         return requireNonNull(sql.queryForObject("select count(*) from " + name + "." + from, Integer.class));
     }
 
+    /** Counts in the store of another service of this test. */
+    int countIn(String service, String from) {
+        return requireNonNull(
+                sql.queryForObject("select count(*) from " + name + "_" + service + "." + from, Integer.class));
+    }
+
     void execute(String statement) {
         sql.execute(statement.replace("{schema}", name));
     }

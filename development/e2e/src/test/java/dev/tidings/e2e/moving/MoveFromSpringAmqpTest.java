@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.acme.Customer;
 import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.SharedPrograms;
+import dev.tidings.spring.Subscribe;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.net.URI;
 import java.nio.file.Files;
@@ -100,7 +102,7 @@ class MoveFromSpringAmqpTest {
         await().untilAsserted(() -> assertThat(lines.set()).isEqualTo(expected));
         for (var service : SERVICES) await().until(() -> unfinished(service) == 0);
         running.values().forEach(ConfigurableApplicationContext::close);
-        assertThat(jdbc.sql("select line from entry where library = ? and service = 'orders'")
+        assertThat(jdbc.sql("select line from entry where library = ? and service = 'billing'")
                         .param(OnTidings.NAME)
                         .query(String.class)
                         .list())
@@ -109,6 +111,42 @@ class MoveFromSpringAmqpTest {
         removeTheQueuesWithoutDeadLetters();
         assertThat(Files.readString(Checkout.file("docs/guide/from-spring-amqp.md")))
                 .contains(Files.readString(Path.of("src/test/resources/moving/orders.yaml")));
+    }
+
+    /** Reads a row and saves it, as a listener with one thread may. */
+    record Stock(JdbcClient jdbc) {
+
+        @Subscribe(queue = "orders.customers")
+        void on(Customer customer) {
+            int count = jdbc.sql("select count from public.stock")
+                    .query(Integer.class)
+                    .single();
+            jdbc.sql("update public.stock set count = ?").param(count - 1).update();
+        }
+    }
+
+    @Test
+    void the_settings_of_the_guide_lose_no_update_and_no_message_of_one_customer() throws Exception {
+        jdbc.sql("create table stock as select 200 as count").update();
+        onSpringAmqp("orders").close();
+        replace("customers", onSpringAmqp("customers"));
+        var desk = requireNonNull(running.get("customers")).getBean(Desk.class);
+        for (int i = 0; i < 200; i++) desk.register(i % 3, email(i), since(i));
+
+        running.put(
+                "orders",
+                OnTidings.application("orders", database, own -> new Books(own, "orders", OnTidings.NAME, room))
+                        .sources(Stock.class)
+                        .run(
+                                "--spring.config.location=classpath:moving/orders.yaml",
+                                "--tidings.scan-packages=com.acme",
+                                "--tidings.broker.existing-exchanges=customers,orders",
+                                "--tidings.broker.uri=" + broker));
+
+        await().until(() ->
+                jdbc.sql("select count from stock").query(Integer.class).single() == 0);
+        running.values().forEach(ConfigurableApplicationContext::close);
+        removeTheQueuesWithoutDeadLetters();
     }
 
     private ConfigurableApplicationContext onSpringAmqp(String service) {

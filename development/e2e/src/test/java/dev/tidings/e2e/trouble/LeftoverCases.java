@@ -8,6 +8,8 @@ import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.operations.access.EnvironmentVariables;
+import dev.tidings.operations.flow.UnroutedEvents;
+import dev.tidings.operations.queue.BrokerLosses;
 import dev.tidings.operations.queue.Leftovers;
 import dev.tidings.operations.queue.QueueAccess;
 import dev.tidings.postgres.PostgresStore;
@@ -36,7 +38,27 @@ final class LeftoverCases {
                 TroubleKind.BINDING_LEFT,
                 LeftoverCases::removedHandler,
                 TroubleKind.RISKY_SETUP,
-                LeftoverCases::secondTransport);
+                LeftoverCases::secondTransport,
+                TroubleKind.TOPOLOGY_LOST,
+                LeftoverCases::deletedQueue,
+                TroubleKind.EVENTS_UNROUTED,
+                LeftoverCases::deletedBinding);
+    }
+
+    private static Remedy deletedQueue(Ward ward) throws Exception {
+        ward.start();
+        ward.onBroker(channel -> channel.queueDelete(Mail.QUEUE));
+        return () -> new BrokerLosses(ward.service()).clear(null, "ada", "");
+    }
+
+    private static Remedy deletedBinding(Ward ward) throws Exception {
+        ward.start().publisher().publish(new UserCreated("ada"));
+        ward.onBroker(channel -> channel.queueUnbind(Mail.QUEUE, "user.events", "user.created"));
+        ward.publish(new UserCreated("grace"));
+        return () -> {
+            ward.restart();
+            new UnroutedEvents(ward.service()).send("user.created", "ada", "");
+        };
     }
 
     private static Remedy secondTransport(Ward ward) throws Exception {

@@ -97,11 +97,26 @@ class ActiveRelayTest {
                 relays.sent().getLast().instance().equals("one") ? new PublishOutcome.Unknown(ofSeconds(10)) : null);
 
         two.transacts(tx -> {
-            for (int door = 0; door < 8; door++) tx.publish(new Stage.BellPressed("door" + door, 1));
+            for (int door = 0; door < 200; door++) tx.publish(new Stage.BellPressed("door" + door, 1));
         });
         stage.passes(ofSeconds(30));
 
         assertThat(relays.by("two")).isPositive();
+    }
+
+    @Test
+    void a_relay_that_gives_lanes_away_keeps_those_whose_unconfirmed_copies_may_still_arrive() {
+        var two = besideSlowRelay();
+        relays.answers(what ->
+                relays.sent().getLast().instance().equals("one") ? new PublishOutcome.Unknown(ofSeconds(10)) : null);
+
+        two.transacts(tx -> {
+            for (int door = 0; door < 8; door++) tx.publish(new Stage.BellPressed("door" + door, 1));
+        });
+        stage.passes(ofSeconds(30));
+
+        assertThat(stage.called("Lanes.release")).isNotEmpty();
+        assertThat(relays.by("two")).isZero();
     }
 
     private List<String> publishers() {

@@ -25,7 +25,6 @@ import dev.tidings.internal.personal.KeyedFormat;
 import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.publish.PublishStrategy;
 import dev.tidings.internal.publish.Requests;
-import dev.tidings.internal.publish.UnroutedEvents;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.subscription.ExchangePast;
 import dev.tidings.internal.subscription.Inheritance;
@@ -111,8 +110,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
         this.listeners = Listeners.of(all);
         listeners.brokerChosen(ports.broker().system());
         this.types = blueprint.application().allTypes();
-        this.broker = ObservedBroker.of(
-                ports.broker(), Listeners.of(List.of(listeners, new UnroutedEvents(types))), environment);
+        this.broker = ObservedBroker.of(ports.broker(), listeners, environment);
         blueprint.application().requireTypesFit(ports.format(), types);
         var declaredTypes = Port.DECLARED_TYPES.in(broker);
         if (declaredTypes != null) declaredTypes.declare(types);
@@ -174,6 +172,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
                     var all = new ArrayList<>(ofStore.get());
                     if (declaredTypes != null) all.addAll(declaredTypes.contradictions());
                     all.addAll(format.formatTroubles());
+                    all.addAll(consumers.troubles());
                     for (var queue : watch.committingEarly())
                         all.add(TroubleKind.RISKY_SETUP.at(queue, 1, HandlerWatch.EARLY_COMMIT));
                     return all;

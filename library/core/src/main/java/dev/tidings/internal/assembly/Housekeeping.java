@@ -10,6 +10,7 @@ import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.change.Declaration;
 import dev.tidings.internal.change.OwnRecord;
 import dev.tidings.internal.change.Parking;
+import dev.tidings.internal.change.TopologyWatch;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.ContractAnnouncer;
 import dev.tidings.internal.consumer.intake.InboxMemory;
@@ -23,6 +24,7 @@ import dev.tidings.internal.outbox.Relay;
 import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.recurring.RecurringEngine;
 import dev.tidings.internal.retention.RetentionKeeper;
+import dev.tidings.internal.route.RouteKeeper;
 import dev.tidings.internal.sharing.SharedQueueWatch;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.trouble.Lookout;
@@ -46,6 +48,7 @@ final class Housekeeping {
     final ServiceDescription description;
     final Housekeeper housekeeper;
     final Lookout lookout;
+    private final TopologyWatch topology;
 
     // A store of another maker may lack what these need.
     private final @Nullable ServiceRecorder recorder;
@@ -69,6 +72,9 @@ final class Housekeeping {
         this.parts = parts;
         this.description = instance.descriptionOf(subscriptions);
         this.housekeeper = new Housekeeper(instance.environment);
+        this.topology =
+                new TopologyWatch(instance.broker, Port.TOPOLOGY.in(store.serviceRecords()), instance.environment);
+        topology.addTo(housekeeper, instance.source);
         var changes = newChanges(name);
         this.changes = changes;
         this.recorder = newRecorder(queue -> changes == null || changes.isSettled(queue));
@@ -86,6 +92,10 @@ final class Housekeeping {
         var queues = new QueueProgress(
                 subscriptions, instance.broker, parts.consumers()::states, isSettled, instance.environment);
         this.archive = parts.archiving().addChoresTo(housekeeper, name, queues);
+    }
+
+    void readTopology() {
+        topology.start(instance.contact.isDatabaseUp());
     }
 
     void requireStableIds() {
@@ -166,6 +176,7 @@ final class Housekeeping {
 
     private List<Trouble> troublesWith(List<Trouble> lasting, @Nullable SharedQueueWatch sharing) {
         var all = new ArrayList<>(lasting);
+        all.addAll(topology.troubles());
         if (changes != null) all.addAll(changes.troubles());
         if (sharing != null) all.addAll(sharing.troubles());
         if (changes != null && !instance.messaging.published().all().isEmpty())
@@ -176,6 +187,10 @@ final class Housekeeping {
     private void addChores() {
         var environment = instance.environment;
         parts.relay().addChoresTo(housekeeper);
+        parts.relay().routes().ignoreBroadcastsAmong(description.queues());
+        var routes = new RouteKeeper(parts.relay().routes(), environment);
+        routes.addTo(housekeeper);
+        instance.messaging.reportVerdictsTo(routes::sentDirectly);
         if (!subscriptions.isEmpty())
             housekeeper.add("inbox-keeper", parts.memory().keeper());
         instance.addSampler(

@@ -108,6 +108,7 @@ final class WithStore extends Assembly {
                 Part.startedBy(() -> contact.verify(store, format)),
                 Part.startedBy(housekeeping::requireStableIds),
                 Part.startedBy(housekeeping::reportArchive),
+                Part.startedBy(housekeeping::readTopology),
                 Part.startedBy(() -> contact.connect(broker, topology, housekeeping.changes))
                         .at(DISCONNECT, broker::close),
                 Part.startedBy(housekeeping::startTrends),

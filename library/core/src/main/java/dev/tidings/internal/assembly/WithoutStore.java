@@ -6,10 +6,13 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.change.AddedExchanges;
+import dev.tidings.internal.change.TopologyWatch;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.monitoring.Sampler;
 import dev.tidings.internal.ports.HostedService;
 import dev.tidings.internal.recurring.RecurringEngine;
+import dev.tidings.internal.route.RouteKeeper;
+import dev.tidings.internal.route.RouteWatch;
 import dev.tidings.internal.text.Advice;
 import dev.tidings.internal.trouble.Lookout;
 import dev.tidings.spi.Transactions;
@@ -40,17 +43,24 @@ final class WithoutStore extends Assembly {
         HostedService.introduce(broker, false, null, subscriptions);
         var consumers = new Consumers(
                 subscriptions, partsOfConsumers(unitOfWork, new AddedExchanges(null, subscriptions)), null);
-        var lookout = new Lookout(broker, null, workOf(consumers, recurring, List::of), environment);
+        var losses = new TopologyWatch(broker, null, environment);
+        var lookout = new Lookout(broker, null, workOf(consumers, recurring, losses::troubles), environment);
         var housekeeper = new Housekeeper(environment);
         addSampler(
                 housekeeper,
                 new Sampler.Sources(broker, null, consumers::states, watch, () -> null, lookout::all, Set::of));
 
+        var description = descriptionOf(subscriptions);
+        var routes = new RouteWatch(null, broker, environment);
+        routes.ignoreBroadcastsAmong(description.queues());
+        messaging.reportVerdictsTo(new RouteKeeper(routes, environment)::sentDirectly);
+        losses.addTo(housekeeper, source);
         var topology = topologyOf(consumers);
         var parts = new ArrayList<Part>();
+        parts.add(Part.startedBy(() -> losses.start(false)));
         parts.add(Part.startedBy(() -> contact.connect(broker, topology)).at(DISCONNECT, broker::close));
         parts.addAll(working(requests, consumers, housekeeper, recurring));
-        var lifecycle = lifecycleOf(parts, descriptionOf(subscriptions));
+        var lifecycle = lifecycleOf(parts, description);
         this.engines = new Engines(strategy, unitOfWork, requests, recurring, consumers, lookout, lifecycle);
     }
 

@@ -27,8 +27,9 @@ final class ChangeTexts {
 
     static String twoHeirs(Route one, Route other) {
         return "The queues " + one.queue() + " and " + other.queue() + " both get " + one.what()
-                + ", but only one can continue its work. Give the other handler a queue with a new name and "
-                + formerly("") + ". It gets only new messages.";
+                + ", so one cannot continue the work of the other. To split a handler, give each part a queue with a new"
+                + " name, and let each name the old queue in formerly. If a handler does new work, give it a queue with a new name and "
+                + formerly("") + ".";
     }
 
     static String twoFormers(Route heir, Route one, Route other) {
@@ -102,7 +103,8 @@ final class ChangeTexts {
 
     static String leftQueue(String queue) {
         return "Messages wait, and no running instance subscribes to it. Start one, or add " + formerly(queue)
-                + " to the subscription that replaces it. If nobody needs the messages, run " + TOOL + "remove "
+                + " to the subscription that replaces it. If another service has taken the queue over, run " + TOOL
+                + "forget " + queue + ". If nobody needs the messages, run " + TOOL + "remove "
                 + queue;
     }
 

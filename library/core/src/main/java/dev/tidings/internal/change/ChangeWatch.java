@@ -15,6 +15,7 @@ import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.ports.ChangeRecords;
 import dev.tidings.internal.ports.Route;
 import dev.tidings.internal.ports.ServicePast;
+import dev.tidings.internal.ports.Split;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
@@ -189,6 +190,10 @@ public final class ChangeWatch implements Chore {
         for (var route : own.declared().routes())
             families.computeIfAbsent(route.queue(), queue -> new HashMap<>())
                     .put(route.type(), differences.links().familyOf(route));
+        var splits = new HashMap<List<String>, Split>();
+        for (var route : own.declared().routes())
+            splits.put(List.of(route.queue(), route.type()), differences.links().splitOf(route));
+        parts.inbox().split(splits);
         parts.inbox().link(families);
         formerQueues = families.values().stream()
                 .flatMap(byType -> byType.values().stream())

@@ -7,7 +7,9 @@ import dev.tidings.internal.ports.Links;
 import dev.tidings.internal.ports.Route;
 import dev.tidings.internal.ports.ServicePast;
 import dev.tidings.internal.ports.ServicePast.Recorded;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,13 +48,10 @@ final class Differences {
         this.undeclared = past.routes().stream()
                 .filter(each -> !declared.routes().contains(each.route()))
                 .toList();
-        this.links = past.links()
-                .and(pairs().filter(pair -> isNamed(pair) && (past.isNew(pair.own()) || wasRenamed(pair)))
-                        .map(Differences::linkOf)
-                        .toList());
+        this.links = past.links().and(newLinks());
         this.unfinished = past.routes().stream()
                 .filter(each -> each.isLeaving()
-                        && links.familyOf(each.route()).stream().anyMatch(declared::has))
+                        && links.relativesOf(each.route()).stream().anyMatch(declared::has))
                 .map(Recorded::route)
                 .collect(toSet());
         this.inherited = pairs().filter(this::isLinked).map(Pair::old).collect(toSet());
@@ -64,6 +63,40 @@ final class Differences {
                 .flatMap(former -> declared.routes().stream()
                         .filter(own -> !former.route().isOn(own.queue()) && own.overlaps(former.route()))
                         .map(own -> new Pair(own, former)));
+    }
+
+    /** If several new routes get the messages of a former one, each does a part of its work. */
+    private List<Links.Link> newLinks() {
+        var named = pairs().filter(pair -> isNamed(pair) && (past.isNew(pair.own()) || wasRenamed(pair)))
+                .toList();
+        var made = new ArrayList<Links.Link>();
+        for (var pair : named) {
+            var others = pairs().filter(other -> other.old().equals(pair.old())
+                            && !other.own().isOn(pair.own().queue())
+                            && other.own().overlaps(pair.own())
+                            && (named.contains(other) || beginsWithMove(other)))
+                    .toList();
+            if (others.isEmpty() || !past.isNew(pair.own())) {
+                made.add(linkOf(pair));
+                continue;
+            }
+            made.add(Links.Link.ofSplit(pair.own(), pair.old().queue(), true));
+            for (var other : others)
+                made.add(Links.Link.ofSplit(other.own(), pair.old().queue(), named.contains(other)));
+        }
+        return made;
+    }
+
+    /** A new queue may have a part of the moving handler. It would repeat the work of the old instances if it began now. */
+    private boolean beginsWithMove(Pair pair) {
+        var own = pair.own();
+        var queue = declared.queueOf(own);
+        return queue.saga() == null
+                && queue.formerQueues().isEmpty()
+                && past.routes().stream().noneMatch(each -> each.route().isOn(own.queue()))
+                && past.links().familyOf(own).size() == 1
+                && pairs().noneMatch(other ->
+                        other.own().equals(own) && !other.old().isOn(pair.old().queue()));
     }
 
     private boolean isNamed(Pair pair) {
@@ -134,12 +167,12 @@ final class Differences {
             var family = links.familyOf(one);
             boolean isNewQueue = !past.queues().all().contains(one.queue());
             var named = isNewQueue ? declared.queueOf(one).formerQueues() : Set.<String>of();
-            if (family.size() == 1 && named.isEmpty()) continue;
+            if (links.relativesOf(one).size() == 1 && named.isEmpty()) continue;
             for (var other : declared.routes()) {
                 boolean hasPattern = one.type().isEmpty() || other.type().isEmpty();
                 if (other.isOn(one.queue()) || !(hasPattern ? one.sharesKeysWith(other) : one.overlaps(other)))
                     continue;
-                if (!Collections.disjoint(family, links.familyOf(other))
+                if (!Collections.disjoint(family, links.relativesOf(other))
                         || (named.contains(other.queue()) && !past.isNew(other)))
                     return Optional.of(ChangeTexts.twoHeirs(one, other));
             }
@@ -269,7 +302,11 @@ final class Differences {
     /** Returns what to record before the next move. */
     ChangeRecords.Step beginning() {
         if (!unfinished.isEmpty()) return ChangeRecords.Step.NONE;
-        var made = pairs().filter(this::isLinked).map(Differences::linkOf).collect(toSet());
+        var made = new HashSet<Links.Link>();
+        pairs().filter(this::isLinked).forEach(pair -> {
+            if (links.familyOf(pair.own()).contains(pair.old().queue())) made.add(linkOf(pair));
+            else made.addAll(links.splitsOf(pair.own()));
+        });
         return new ChangeRecords.Step(made, inherited, Set.of(), Set.of());
     }
 
@@ -309,7 +346,7 @@ final class Differences {
     /** Returns the queues that have stored messages of a type that a declared queue has taken over. */
     Set<String> withStrays() {
         return declared.routes().stream()
-                .flatMap(own -> links.familyOf(own).stream()
+                .flatMap(own -> links.relativesOf(own).stream()
                         .filter(queue -> !own.isOn(queue) && past.hasStored(queue, own.type()))
                         .filter(queue -> declared.routes().stream()
                                 .noneMatch(
@@ -321,7 +358,7 @@ final class Differences {
     Set<String> vacated() {
         var queues = new TreeSet<String>();
         for (var own : declared.routes()) {
-            queues.addAll(links.familyOf(own));
+            queues.addAll(links.relativesOf(own));
             queues.addAll(declared.queueOf(own).formerQueues());
         }
         queues.retainAll(past.queues().all());

@@ -83,21 +83,24 @@ final class Drain {
 
     private void receive(Delivery delivery) {
         var message = delivery.message();
-        var queue = heirs.queueFor(message.properties().type(), message.exchange(), message.routingKey());
-        var tap = taps.get(queue);
-        var passed = new Passed(delivery, queue, tap);
-        if (!admits(passed)) return;
-        if (tap == null) withoutHeir.add(passed);
-        else tap.accept(passed);
+        var queues = heirs.queuesFor(message.properties().type(), message.exchange(), message.routingKey());
+        var shared = new SharedDelivery(delivery, queues.size());
+        var copies = queues.stream()
+                .map(queue -> new Passed(shared.forOne(), queue, taps.get(queue)))
+                .toList();
+        if (!admits(copies)) return;
+        for (var passed : copies)
+            if (passed.tap == null) withoutHeir.add(passed);
+            else passed.tap.accept(passed);
     }
 
     /** A lost ack brings a message again, so only first deliveries count. */
-    private synchronized boolean admits(Passed passed) {
+    private synchronized boolean admits(List<Passed> copies) {
         isOver |= taps.values().stream().anyMatch(Inlet.Tap::isClosed);
         if (isOver || fresh >= count) return false;
         delivered++;
-        if (!passed.redelivered()) fresh++;
-        return unsettled.add(passed);
+        if (!copies.getFirst().redelivered()) fresh++;
+        return unsettled.addAll(copies);
     }
 
     private boolean goesOn() {

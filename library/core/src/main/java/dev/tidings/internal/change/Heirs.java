@@ -2,7 +2,10 @@ package dev.tidings.internal.change;
 
 import dev.tidings.internal.ports.Route;
 import dev.tidings.internal.ports.ServicePast.Recorded;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param routes those that stay come first
  * @param fallback gets the messages that no route explains, such as those of a binding that a person has made
+ * @param parts the queues that do only a part of a former handler's work
  */
-record Heirs(String former, List<Route> routes, String fallback) {
+record Heirs(String former, List<Route> routes, String fallback, Set<String> parts) {
 
     static Heirs of(String former, Differences differences) {
         var declared = differences.declared();
@@ -21,8 +25,8 @@ record Heirs(String former, List<Route> routes, String fallback) {
                         differences.past().routes().stream().map(Recorded::route))
                 .filter(each -> each.isOn(former) && !differences.isInherited(each));
         var heirs = declared.routes().stream()
-                .filter(each ->
-                        !each.isOn(former) && differences.links().familyOf(each).contains(former))
+                .filter(each -> !each.isOn(former)
+                        && differences.links().relativesOf(each).contains(former))
                 .toList();
         if (heirs.isEmpty() && !declared.has(former)) // the links have expired
         heirs = declared.routes().stream()
@@ -34,7 +38,23 @@ record Heirs(String former, List<Route> routes, String fallback) {
         return new Heirs(
                 former,
                 Stream.concat(staying, heirs.stream()).toList(),
-                keepsRest ? former : heirs.getFirst().queue());
+                keepsRest ? former : heirs.getFirst().queue(),
+                Route.queuesOf(heirs.stream()
+                        .filter(each ->
+                                differences.links().splitOf(each).origins().contains(former))
+                        .toList()));
+    }
+
+    /** Returns several queues if the message's handler was split. */
+    List<String> queuesFor(@Nullable String type, String exchange, String routingKey) {
+        var best = queueFor(type, exchange, routingKey);
+        if (!parts.contains(best)) return List.of(best);
+        var fits = new HashMap<String, Integer>();
+        for (var route : routes) fits.merge(route.queue(), fitOf(route, type, exchange, routingKey), Math::max);
+        return parts.stream()
+                .filter(each -> each.equals(best)
+                        || (fits.getOrDefault(each, 0) > 1 && Objects.equals(fits.get(each), fits.get(best))))
+                .toList();
     }
 
     /** The type counts more than the routing key. Bare messages have only the key. */

@@ -178,10 +178,12 @@ final class Move {
                 page = records.stored(queue, page.getLast().id())) {
             var ids = page.stream()
                     .collect(Collectors.groupingBy(
-                            each -> heirs.queueFor(each.type(), each.exchange(), each.routingKey()),
+                            each -> heirs.queuesFor(each.type(), each.exchange(), each.routingKey()),
                             Collectors.mapping(ChangeRecords.Stored::id, Collectors.toList())));
-            for (var each : ids.entrySet())
-                if (!each.getKey().equals(queue)) records.handOver(each.getValue(), each.getKey());
+            ids.forEach((names, some) -> {
+                for (var other : names.subList(1, names.size())) records.copy(some, other);
+                if (!names.getFirst().equals(queue)) records.handOver(some, names.getFirst());
+            });
             afterPage.run();
         }
     }

@@ -21,6 +21,7 @@ import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.intake.MessageReader;
+import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.Postponement;
 import dev.tidings.internal.consumer.intake.RawMessages;
 import dev.tidings.internal.consumer.intake.ReturnReader;
@@ -54,6 +55,7 @@ final class ConsumerFactory {
     // Of the consumers that were built so far.
     final List<ReturnReader> returnReaders = new ArrayList<>();
     final Map<String, Inlet> inlets = new HashMap<>();
+    final List<PeerSubjects> peerSubjects = new ArrayList<>();
 
     /**
      * The choices for one queue.
@@ -87,7 +89,9 @@ final class ConsumerFactory {
         var bare = BareMessages.of(subscription, handled, subscription.bareRules(), parts.format(), environment);
         var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
         var records = new ForeignRecords(subscription.isOrdered());
-        var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records);
+        var subjects = PeerSubjects.of(subscription);
+        peerSubjects.add(subjects);
+        var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records, subjects);
 
         var waiting = new FairQueue<InboundMessage>(
                 each -> each.claim() != null, subscription.concurrency(), environment::nanoTime);

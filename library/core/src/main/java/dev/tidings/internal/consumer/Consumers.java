@@ -5,9 +5,11 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Pauses;
 import dev.tidings.Subscription;
+import dev.tidings.Trouble;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.InboxMemory;
+import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
 import dev.tidings.internal.monitoring.ConsumerState;
@@ -54,6 +56,7 @@ public final class Consumers {
     private final List<QueueConsumer> consumers;
     private final List<ReturnReader> retries;
     private final Map<String, Inlet> inlets;
+    private final List<PeerSubjects> peerSubjects;
     private final @Nullable StoreParts store;
     private final @Nullable PauseWatch pauses;
 
@@ -97,8 +100,14 @@ public final class Consumers {
         this.consumers = subscriptions.stream().map(factory::consumerOf).toList();
         this.retries = factory.returnReaders;
         this.inlets = factory.inlets;
+        this.peerSubjects = factory.peerSubjects;
         this.store = store;
         this.pauses = store == null ? null : new PauseWatch(store.pauses(), consumers, parts.watch(), environment);
+    }
+
+    /** Returns the troubles of the subscriptions' setup. */
+    public List<Trouble> troubles() {
+        return peerSubjects.stream().flatMap(each -> each.troubles().stream()).toList();
     }
 
     private static void requireFit(QueueSubscription subscription, Parts parts) {

@@ -1,5 +1,7 @@
 package dev.tidings.internal.inbox;
 
+import dev.tidings.Message;
+import dev.tidings.internal.ports.Split;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Inbox.Sought;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,9 @@ public final class LinkedInbox implements Inbox {
     private volatile Map<String, Map<String, String>> consumers = Map.of();
 
     private volatile Map<String, Map<String, Set<String>>> families = Map.of();
+
+    /** By queue and type. Empty unless a handler was split. */
+    private volatile Map<List<String>, Split> splits = Map.of();
 
     public LinkedInbox(Inbox inbox) {
         this.inbox = inbox;
@@ -48,8 +54,33 @@ public final class LinkedInbox implements Inbox {
         this.families = families;
     }
 
+    /** @param byRoute by queue and type. An empty type stands for all others */
+    public void split(Map<List<String>, Split> byRoute) {
+        splits = byRoute.values().stream().allMatch(Split::isNone) ? Map.of() : Map.copyOf(byRoute);
+    }
+
+    public Split splitOf(String queue, String type) {
+        var known = splits;
+        if (known.isEmpty()) return Split.NONE;
+        return known.getOrDefault(List.of(queue, type), known.getOrDefault(List.of(queue, ""), Split.NONE));
+    }
+
+    /** Returns those of the queues that have handled a message. */
+    public Set<String> handlersAmong(Set<String> queues, Message<?> message) throws SQLException {
+        var names = List.copyOf(queues);
+        var answers = inbox.look(names.stream()
+                .map(each -> Sought.of(InboxKey.of(each, message)))
+                .toList());
+        var handlers = new TreeSet<String>();
+        for (int i = 0; i < names.size(); i++)
+            if (answers.get(i) == DeduplicationResult.SEEN) handlers.add(names.get(i));
+        return handlers;
+    }
+
     /** Returns the name of the queue that first handled a type. */
     public String firstNameOf(String queue, String type) {
+        var beforeSplit = splitOf(queue, type).firstName();
+        if (!beforeSplit.isEmpty()) return beforeSplit;
         var byType = families.getOrDefault(queue, Map.of());
         return byType.getOrDefault(type, byType.getOrDefault("", Set.of(queue)))
                 .iterator()

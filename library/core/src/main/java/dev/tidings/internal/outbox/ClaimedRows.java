@@ -3,6 +3,7 @@ package dev.tidings.internal.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.RelaySettings;
+import dev.tidings.internal.route.RouteWatch;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.PublishOutcome;
@@ -33,6 +34,7 @@ final class ClaimedRows {
 
     private final OutboxRecords records;
     private final Broker broker;
+    private final RouteWatch routes;
     private final Leases leases;
     private final String owner;
     private final RelaySettings settings;
@@ -46,16 +48,18 @@ final class ClaimedRows {
     private long bytes;
     private boolean hasHeldRows;
 
-    ClaimedRows(OutboxRecords records, Broker broker, Leases leases, RelaySettings settings, Environment environment) {
+    ClaimedRows(
+            OutboxRecords records, Dispatch dispatch, Leases leases, RelaySettings settings, Environment environment) {
         this.records = records;
-        this.broker = broker;
+        this.broker = dispatch.broker();
+        this.routes = dispatch.routes();
         this.leases = leases;
         this.owner = leases.owner();
         this.settings = settings;
         this.environment = environment;
         this.epochs = epochs(leases);
         this.endsAt = environment.nanoTime() + GROWS_FOR.toNanos();
-        this.burst = new PublishBatch(broker, leases, epochs, environment);
+        this.burst = new PublishBatch(dispatch, leases, epochs, environment);
     }
 
     /** Begins to publish the rows of a claim. */
@@ -99,6 +103,10 @@ final class ClaimedRows {
         burst.awaitAll();
         if (burst.failed().stream().anyMatch(each -> !(each.outcome() instanceof PublishOutcome.Unroutable))
                 && broker.takesMessages()) leases.load().failed(environment.nanoTime());
+        for (var each : burst.failed())
+            if (PublishRetry.mayStillArrive(each.row().pending(), each.outcome(), broker.takesMessages()))
+                leases.pin(each.row().lane());
+        routes.keep(burst.unrouted());
         remove(burst.done());
         for (var row : burst.done()) left.remove(row.key());
         for (var key : hold()) left.remove(key);
@@ -139,13 +147,15 @@ final class ClaimedRows {
                     rows.size() - removed);
     }
 
-    private static void tell(OutboxRecord row, OutboxRecord.Held held) {
+    private void tell(PublishBatch.Failure failure, OutboxRecord.Held held) {
+        var row = failure.row();
+        var advice = failure.outcome() instanceof PublishOutcome.Unroutable ? routes.advice() : "";
         switch (held.until()) {
             case OutboxRecord.Wait.For(var delay) ->
                 log.warn(
                         "cannot publish {} yet; it or a similar message is retried within a minute: {}",
                         row,
-                        held.reason());
+                        advice.isEmpty() ? held.reason() : held.reason() + "." + advice);
             case OutboxRecord.Wait.ForAPerson() ->
                 log.error("cannot publish {}; it stays in the outbox for a person: {}", row, held.reason());
             case OutboxRecord.Wait.Behind() -> {} // logged for the row before it
@@ -160,7 +170,7 @@ final class ClaimedRows {
         for (var failure : burst.failed())
             PublishRetry.after(failure.row(), failure.outcome(), connected, settings.replyPatience())
                     .ifPresent(each -> {
-                        if (told.add(each.reason())) tell(failure.row(), each);
+                        if (told.add(each.reason())) tell(failure, each);
                         held.add(each);
                         var subject = failure.row().pending().subject();
                         if (subject != null) subjects.add(subject);

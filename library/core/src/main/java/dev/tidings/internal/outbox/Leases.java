@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +24,25 @@ final class Leases {
 
     private static final Logger log = LoggerFactory.getLogger(Relay.class);
 
+    /** The first and the last of a series of unconfirmed messages. An endless series must not block the lane. */
+    private record Pin(long first, long last) {
+
+        boolean isRecent(long now) {
+            return now - last < PublishRetry.LATE_COPY.toNanos();
+        }
+
+        boolean holds(long now) {
+            return isRecent(now) && now - first < 2 * PublishRetry.LATE_COPY.toNanos();
+        }
+    }
+
     private final Lanes lanes;
     private final String owner;
     private final RelaySettings settings;
     private final Environment environment;
     private final RelayLoad load;
     private final Map<Integer, LaneCursor> cursors = new HashMap<>();
+    private final Map<Integer, Pin> pins = new HashMap<>();
     private long since; // of the last renewal
     private long due;
     private boolean begun;
@@ -109,10 +121,15 @@ final class Leases {
         if (!needKeeping()) return false;
         if (untilDue(environment.nanoTime()) == 0) renew();
         isBalanced = true;
-        boolean hasSurplus = cursors.size() > share;
-        if (hasSurplus) giveBack();
-        else if (cursors.size() < share) take();
-        return hasSurplus;
+        if (cursors.size() > share) return giveBack();
+        if (cursors.size() < share) take();
+        return false;
+    }
+
+    /** Keeps a lane for a while, so that its next messages follow an unconfirmed one on the same connection. */
+    void pin(int lane) {
+        long now = environment.nanoTime();
+        pins.merge(lane, new Pin(now, now), (old, fresh) -> old.isRecent(now) ? new Pin(old.first(), now) : fresh);
     }
 
     /** Extends the leases during a batch, if possible. Otherwise the batch ends with its leases. */
@@ -150,11 +167,17 @@ final class Leases {
         lanes.leave(owner);
     }
 
-    private void giveBack() throws SQLException {
-        var surplus = List.copyOf(cursors.keySet()).subList(share, cursors.size());
+    private boolean giveBack() throws SQLException {
+        long now = environment.nanoTime();
+        var free = cursors.keySet().stream()
+                .filter(lane -> !pins.containsKey(lane) || !pins.get(lane).holds(now))
+                .toList();
+        var surplus = free.subList(Math.max(0, free.size() - (cursors.size() - share)), free.size());
+        if (surplus.isEmpty()) return false;
         lanes.release(owner, surplus);
         cursors.keySet().removeAll(surplus);
         log.info("gave lanes to other instances, owner={} given={} kept={}", owner, surplus.size(), cursors.size());
+        return true;
     }
 
     private void take() throws SQLException {

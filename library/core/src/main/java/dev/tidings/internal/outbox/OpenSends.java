@@ -11,6 +11,7 @@ import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class OpenSends {
     private final Set<Send> all = new LinkedHashSet<>();
     private final Set<Send> unsent = new LinkedHashSet<>();
     private final Map<String, Send> lastOfLine = new HashMap<>();
+    private final Map<Send, Long> sendsAgainAt = new LinkedHashMap<>();
     private long bytes;
     private long pausedUntil;
 
@@ -59,7 +61,9 @@ final class OpenSends {
     static final class Send {
 
         final Reservation row;
-        final boolean hasNewId;
+        volatile boolean isUnrouted;
+        private final boolean hasNewId;
+        private volatile boolean isDoubted;
         private final String line;
         private final long openedAt;
         private @Nullable Send previous; // of its line, until this one leaves
@@ -73,6 +77,15 @@ final class OpenSends {
             this.previous = previous;
             this.openedAt = now;
             this.reservedAt = now;
+        }
+
+        boolean isFirstCopy() {
+            return hasNewId && !isDoubted;
+        }
+
+        /** Returns whether an unconfirmed copy may still arrive. */
+        boolean isDoubted() {
+            return isDoubted;
         }
 
         /** As on the relay's way, only a real subject waits for confirms. */
@@ -201,6 +214,28 @@ final class OpenSends {
         return !send.equals(lastOfLine.get(send.line));
     }
 
+    /** Keeps the message and its reservation, until a confirm or the longest wait. New messages go to the relay. */
+    synchronized void doubted(Send send) {
+        pausedUntil = environment.nanoTime() + PAUSE_AFTER_FAILURE;
+        send.isDoubted = true;
+        if (send.stage == Stage.SENT) sendsAgainAt.put(send, pausedUntil);
+    }
+
+    synchronized boolean hasDoubted() {
+        return !sendsAgainAt.isEmpty();
+    }
+
+    /** Returns the doubted messages that must be sent again now. */
+    synchronized List<Send> again() {
+        long now = environment.nanoTime();
+        var due = sendsAgainAt.entrySet().stream()
+                .filter(each -> each.getValue() - now <= 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        due.forEach(sendsAgainAt::remove);
+        return due;
+    }
+
     /** Leaves the message to the relay, and for a moment all new ones: only the relay can hold a row. */
     synchronized void failed(Send send) {
         pausedUntil = environment.nanoTime() + PAUSE_AFTER_FAILURE;
@@ -210,6 +245,7 @@ final class OpenSends {
     /** The next message of its line begins with other tickets, which the store refuses while this row is there. */
     private void leave(Send send) {
         send.stage = Stage.LEFT_TO_RELAY;
+        sendsAgainAt.remove(send);
         send.previous = null;
         unsent.remove(send);
         var last = lastOfLine.get(send.line);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.ReplyAddress;
+import dev.tidings.internal.route.RouteWatch;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Broker;
@@ -43,6 +44,7 @@ final class PublishBatch {
     private static final int FEW = 8;
 
     private final Broker broker;
+    private final RouteWatch routes;
     private final Leases leases;
     private final Map<Integer, Long> epochs;
     private final Environment environment;
@@ -52,12 +54,14 @@ final class PublishBatch {
     private final List<OutboxRecord> done = new ArrayList<>();
     private final List<Failure> failed = new ArrayList<>();
     private final List<OutboxRecord> behind = new ArrayList<>();
+    private final List<PendingMessage> unrouted = new ArrayList<>();
     private int underWay;
     private int waiting; // in following
 
     /** @param epochs of the lanes when the rows were claimed */
-    PublishBatch(Broker broker, Leases leases, Map<Integer, Long> epochs, Environment environment) {
-        this.broker = broker;
+    PublishBatch(Dispatch dispatch, Leases leases, Map<Integer, Long> epochs, Environment environment) {
+        this.broker = dispatch.broker();
+        this.routes = dispatch.routes();
         this.leases = leases;
         this.epochs = epochs;
         this.environment = environment;
@@ -110,6 +114,11 @@ final class PublishBatch {
         return done;
     }
 
+    /** Returns those of the events without subscribers that the store may have to keep. */
+    List<PendingMessage> unrouted() {
+        return unrouted;
+    }
+
     List<Failure> failed() {
         return failed;
     }
@@ -159,6 +168,7 @@ final class PublishBatch {
         underWay--;
         if (verdict == null) return;
         var row = verdict.row();
+        if (routes.isUnrouted(row.pending(), verdict.outcome())) unrouted.add(row.pending());
         switch (verdict.outcome()) {
             case PublishOutcome.Confirmed() -> confirmed(row);
             case PublishOutcome.Unroutable unroutable -> {

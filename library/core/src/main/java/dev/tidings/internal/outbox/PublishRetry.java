@@ -3,6 +3,7 @@ package dev.tidings.internal.outbox;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.OutboxRecord;
+import dev.tidings.spi.store.PendingMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +24,21 @@ final class PublishRetry {
 
     private static final Duration LONGEST = Duration.ofSeconds(60);
 
+    /** A stalled connection ends sooner, and the bytes on their way with it. */
+    static final Duration LATE_COPY = Duration.ofSeconds(30);
+
     private PublishRetry() {}
+
+    /**
+     * Returns whether a copy of a message may arrive after later messages of its subject, if another instance sends those.
+     * A connection that has ended soon after the publish has not stalled.
+     */
+    static boolean mayStillArrive(PendingMessage message, PublishOutcome outcome, boolean connected) {
+        return outcome instanceof PublishOutcome.Unknown(var waited)
+                && waited.isPositive()
+                && (connected || waited.compareTo(LONG) > 0)
+                && OrderKey.realSubject(message.subject()) != null;
+    }
 
     /** Returns the rows that must stay, because an earlier row of their subject is held and not among these. */
     static List<OutboxRecord> behindOthers(List<OutboxRecord> rows) {
@@ -51,10 +66,14 @@ final class PublishRetry {
         return switch (outcome) {
             case PublishOutcome.Confirmed() -> Optional.empty();
             case PublishOutcome.NotSent(var reason) -> Optional.empty();
-            case PublishOutcome.Unknown(var waited) ->
-                connected && waited.compareTo(LONG) > 0
-                        ? Optional.of(held(row, "no answer within " + waited.toSeconds() + " s"))
+            case PublishOutcome.Unknown(var waited) -> {
+                var reason = "no answer within " + waited.toSeconds() + " s";
+                if (connected) yield waited.compareTo(LONG) > 0 ? Optional.of(held(row, reason)) : Optional.empty();
+                // The lane goes to another instance now.
+                yield mayStillArrive(row.pending(), outcome, false)
+                        ? Optional.of(new OutboxRecord.Held(row.key(), new OutboxRecord.Wait.For(LATE_COPY), reason))
                         : Optional.empty();
+            }
             case PublishOutcome.Unroutable(var exchange, var key) ->
                 Optional.of(
                         isReplyToSaga(exchange, key) && row.age().compareTo(patience) > 0

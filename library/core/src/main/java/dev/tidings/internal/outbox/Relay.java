@@ -11,6 +11,7 @@ import dev.tidings.internal.background.IdlePoll;
 import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.Reservation;
 import dev.tidings.internal.publish.PublishStrategy;
+import dev.tidings.internal.route.RouteWatch;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.DueWork;
@@ -71,6 +72,7 @@ public final class Relay {
     private final IdlePoll poll;
     private final OutboxLimit limit;
     private final ReservedRows reserved;
+    private final RouteWatch routes;
     private final @Nullable Sender sender;
     private final BackgroundTask task;
     private final ReentrantLock lifecycle = new ReentrantLock();
@@ -103,8 +105,11 @@ public final class Relay {
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting());
         this.reserved = new ReservedRows(outbox, broker, environment);
+        this.routes = new RouteWatch(Port.ROUTES.in(records), broker, environment);
         var reserving = Port.RESERVATIONS.in(outbox);
-        this.sender = reserving == null ? null : new Sender(reserving, broker, this::wake, settings, environment);
+        this.sender = reserving == null
+                ? null
+                : new Sender(reserving, new Dispatch(broker, routes), this::wake, settings, environment);
         this.floors = new Floors(records, owner, settings, environment);
         this.unread = new UnreadLanes(settings);
         this.poll = new IdlePoll(this::wakeHere, environment);
@@ -126,6 +131,10 @@ public final class Relay {
     /** Returns the strategy that stores messages in the outbox, for this relay to publish. */
     public PublishStrategy publishStrategy() {
         return new StoreInOutbox(outbox, schedule, limit, this, sender);
+    }
+
+    public RouteWatch routes() {
+        return routes;
     }
 
     public void addChoresTo(Housekeeper housekeeper) {
@@ -326,7 +335,8 @@ public final class Relay {
         var rows = reserved.others(noteSeen(positions, claim), found, leases::readAgain);
         leases.load().claimed(rows, leases.lanes().size(), environment.nanoTime());
         if (!rows.isEmpty()) {
-            if (batch == null) batch = new ClaimedRows(records, broker, leases, settings, environment);
+            if (batch == null)
+                batch = new ClaimedRows(records, new Dispatch(broker, routes), leases, settings, environment);
             batch.add(rows);
         }
         boolean published = !rows.isEmpty() && settleUnlessGrowing();

@@ -14,6 +14,7 @@ import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.internal.publish.PublishStrategy.Commit;
 import dev.tidings.internal.publish.ReplyAddress;
+import dev.tidings.internal.route.RouteWatch;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.PublishOutcome;
@@ -49,6 +50,7 @@ final class Sender {
 
     private final ReservingOutbox outbox;
     private final Broker broker;
+    private final RouteWatch routes;
     private final @Nullable LocalDelivery local;
     private final Consumer<List<PendingMessage>> wakeRelay;
     private final Environment environment;
@@ -60,12 +62,13 @@ final class Sender {
 
     Sender(
             ReservingOutbox outbox,
-            Broker broker,
+            Dispatch dispatch,
             Consumer<List<PendingMessage>> wakeRelay,
             RelaySettings settings,
             Environment environment) {
         this.outbox = outbox;
-        this.broker = broker;
+        this.broker = dispatch.broker();
+        this.routes = dispatch.routes();
         this.local = Port.LOCAL_DELIVERY.in(broker);
         this.wakeRelay = wakeRelay;
         this.environment = environment;
@@ -129,6 +132,7 @@ final class Sender {
 
     private Duration sendAll() throws SQLException {
         prove(open.unproven());
+        if (open.hasDoubted() && broker.takesMessages()) open.again().forEach(this::send);
         for (var send = open.next(); send != null; send = open.next()) send(send);
         if (local != null && open.awaitsConfirm()) local.confirmNow();
         return UNTIL_WOKEN;
@@ -149,8 +153,31 @@ final class Sender {
 
     private void send(Send send) {
         var message = send.row.message();
-        PublishBatch.verdict(broker, send.hasNewId ? Copy.FIRST.mark(message) : message)
-                .whenComplete((outcome, failure) -> decide(send, failure == null && isDone(message, outcome)));
+        PublishBatch.verdict(broker, send.isFirstCopy() ? Copy.FIRST.mark(message) : message)
+                .whenComplete((outcome, failure) -> {
+                    if (failure == null) judge(send, outcome);
+                    else decide(send, false);
+                });
+    }
+
+    /**
+     * A copy that may still arrive keeps the reservation, and this instance sends the message again. Its confirm then
+     * shows that the connection has delivered the earlier copies.
+     */
+    private void judge(Send send, PublishOutcome outcome) {
+        var message = send.row.message();
+        if (PublishRetry.mayStillArrive(message, outcome, broker.takesMessages())
+                || (send.isDoubted() && isOutage(outcome))) {
+            open.doubted(send);
+            settleSoon();
+            return;
+        }
+        if (routes.isUnrouted(message, outcome)) send.isUnrouted = true;
+        decide(send, isDone(message, outcome));
+    }
+
+    private static boolean isOutage(PublishOutcome outcome) {
+        return outcome instanceof PublishOutcome.NotSent || outcome instanceof PublishOutcome.Unknown;
     }
 
     private static boolean isDone(PendingMessage message, PublishOutcome outcome) {
@@ -174,6 +201,7 @@ final class Sender {
         @Override
         public Duration run() throws SQLException {
             settlesSoon = false;
+            if (open.hasDoubted()) sending.wake();
             if (settle(false)) return SETTLES_EVERY;
             return open.isEmpty() ? UNTIL_WOKEN : LOOKS_EVERY;
         }
@@ -183,6 +211,10 @@ final class Sender {
             var due = open.due(givesUp);
             if (due.isEmpty()) return false;
             settlesSoon = true;
+            routes.keep(due.confirmed().stream()
+                    .filter(each -> each.isUnrouted)
+                    .map(each -> each.row.message())
+                    .toList());
             var released = rowsOf(due.released());
             outbox.settle(rowsOf(due.confirmed()), released, rowsOf(due.extended()));
             open.settled(due);

@@ -133,6 +133,11 @@ public final class KeyedFormat implements MessageFormat {
     }
 
     @Override
+    public Encoded encodeShortForm(Message<?> message) {
+        return tried(message.data(), toWrite(message.data().getClass()).encodeShortForm(message));
+    }
+
+    @Override
     public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
         return format.fields(incoming, paths);
     }

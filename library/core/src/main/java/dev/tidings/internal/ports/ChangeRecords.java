@@ -25,6 +25,9 @@ public interface ChangeRecords {
     /** Gives stored messages to another queue. */
     void handOver(List<Long> ids, String heir);
 
+    /** Gives another queue copies of stored messages, in their order. Skips those that it has already. */
+    void copy(List<Long> ids, String heir);
+
     /** Discards some messages of dropped bindings, and returns their number. */
     int sweep();
 

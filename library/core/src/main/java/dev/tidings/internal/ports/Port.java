@@ -3,6 +3,7 @@ package dev.tidings.internal.ports;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.store.Outbox;
+import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.SagaWaits;
 import dev.tidings.spi.store.ServiceRecords;
 import dev.tidings.spi.store.Store;
@@ -29,6 +30,13 @@ public record Port<A, P>(Class<P> type, String without) {
     public static final Port<Broker, DeclaredTypes> DECLARED_TYPES =
             new Port<>(DeclaredTypes.class, "one type of key for each topic, which the order needs");
     public static final Port<Broker, LocalDelivery> LOCAL_DELIVERY = new Port<>(LocalDelivery.class, "");
+    public static final Port<Broker, KnownTopology> KNOWN_TOPOLOGY =
+            new Port<>(KnownTopology.class, "the report of lost queues, and the wait for their subscribers");
+    public static final Port<Broker, Routing> ROUTING = new Port<>(Routing.class, "");
+    public static final Port<ServiceRecords, TopologyRecords> TOPOLOGY =
+            new Port<>(TopologyRecords.class, "the memory of the broker's queues");
+    public static final Port<OutboxRecords, RouteRecords> ROUTES =
+            new Port<>(RouteRecords.class, "the keeping of events that reach no queue any more");
     public static final Port<ServiceRecords, ChangeRecords> CHANGES =
             new Port<>(ChangeRecords.class, "the guard against renamed queues, and formerly");
     public static final Port<ServiceRecords, BrokerNotes> NOTES =
@@ -63,6 +71,9 @@ public record Port<A, P>(Class<P> type, String without) {
                         READER_TAGS.gapIn(broker),
                         hasKeys ? HOST.gapIn(broker) : Optional.<String>empty(),
                         hasKeys ? DECLARED_TYPES.gapIn(broker) : Optional.<String>empty(),
+                        hasKeys ? Optional.<String>empty() : KNOWN_TOPOLOGY.gapIn(broker),
+                        TOPOLOGY.gapIn(records),
+                        ROUTES.gapIn(store.outbox().records()),
                         CHANGES.gapIn(records),
                         NOTES.gapIn(records),
                         ARCHIVE.gapIn(records),

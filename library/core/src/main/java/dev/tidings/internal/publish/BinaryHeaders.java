@@ -19,6 +19,9 @@ public final class BinaryHeaders {
     /** Spring AMQP's header for the class of the data. */
     public static final String TYPE_ID = "__TypeId__";
 
+    /** The prefix beside a body in the short form. With another one, readers would take the body for the data. */
+    public static final String BESIDE_SHORT_FORM = "tidings-ce-";
+
     private static final String PREFIX = "cloudEvents_";
     private static final String OTHER_PREFIX = "cloudEvents:";
 
@@ -44,13 +47,15 @@ public final class BinaryHeaders {
      * @param others the headers that it has in structured mode too
      * @throws IllegalArgumentException if they are too large
      */
-    static Map<String, Object> of(Message<?> message, MessageType type, Map<String, Object> others) {
+    static Map<String, Object> of(
+            Message<?> message, MessageType type, Map<String, Object> others, boolean isShortForm) {
         var headers = of(message.id(), message.source().toString(), message.type(), message.subject());
         put(headers, "time", message.time());
         put(headers, "dataschema", message.dataschema());
         put(headers, "correlationid", message.correlationId());
         put(headers, "causationid", message.causationId());
-        message.extensions().forEach((name, value) -> put(headers, name, value));
+        for (var each : message.extensions().entrySet()) put(headers, each.getKey(), each.getValue());
+        if (isShortForm) headers = besideShortForm(headers);
         headers.putAll(others);
         headers.putAll(type.headers());
         if (type.isEventClass())
@@ -64,6 +69,12 @@ public final class BinaryHeaders {
         if (bytes > MOST_BYTES)
             throw new IllegalArgumentException(message.type() + ": the headers would have " + bytes
                     + " bytes; the limit is " + MOST_BYTES + ". Use fewer or shorter extensions");
+        return headers;
+    }
+
+    private static Map<String, Object> besideShortForm(Map<String, Object> attributes) {
+        var headers = new HashMap<String, Object>();
+        attributes.forEach((name, value) -> headers.put(BESIDE_SHORT_FORM + name.substring(PREFIX.length()), value));
         return headers;
     }
 

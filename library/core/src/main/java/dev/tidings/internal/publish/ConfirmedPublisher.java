@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,10 +33,15 @@ public final class ConfirmedPublisher implements Publisher, PublishStrategy {
 
     private final Broker broker;
     private final MessageFactory factory;
+    private volatile BiConsumer<PendingMessage, PublishOutcome> verdicts = (message, outcome) -> {};
 
     public ConfirmedPublisher(Broker broker, MessageFactory factory) {
         this.broker = broker;
         this.factory = factory;
+    }
+
+    public void reportVerdictsTo(BiConsumer<PendingMessage, PublishOutcome> verdicts) {
+        this.verdicts = verdicts;
     }
 
     @Override
@@ -113,6 +119,7 @@ public final class ConfirmedPublisher implements Publisher, PublishStrategy {
             var outcome = answer.toCompletableFuture().get();
             isPromised = outcome instanceof PublishOutcome.Confirmed
                     || (outcome instanceof PublishOutcome.Unroutable && !message.mustRoute());
+            verdicts.accept(message, outcome);
             return outcome;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

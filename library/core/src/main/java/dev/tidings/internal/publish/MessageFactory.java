@@ -183,7 +183,10 @@ public final class MessageFactory {
 
     private OutgoingMessage outgoing(
             Message<?> message, Routed<?> routed, MessageFormat writing, String routingKey, boolean isBinary) {
-        var encoded = isBinary ? writing.encodeBinary(message) : writing.encode(message);
+        boolean isShort = !isBinary && routed.type().isShortForm();
+        var encoded = isBinary
+                ? writing.encodeBinary(message)
+                : isShort ? writing.encodeShortForm(message) : writing.encode(message);
         var headers = interception.propagation().withHeaders(traceHeaders(message), message);
         var properties = new MessageProperties(
                 encoded.contentType(),
@@ -194,7 +197,7 @@ public final class MessageFactory {
                 message.type(),
                 source.toString(),
                 message.time(),
-                isBinary ? BinaryHeaders.of(message, routed.type(), headers) : headers);
+                isBinary || isShort ? BinaryHeaders.of(message, routed.type(), headers, isShort) : headers);
         return new OutgoingMessage(routed.exchange(), routingKey, properties, encoded.body());
     }
 

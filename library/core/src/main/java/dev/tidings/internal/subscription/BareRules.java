@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param isAlways whether attributes in headers are ignored
  * @param isTolerant whether bare messages may lack the id and the subject that the subscription needs
  * @param inherited the classes that have only the handler of a parent
+ * @param isOncePerSubject whether the subject of another program's message may be its id
  */
 public record BareRules(
         @Nullable Place type,
@@ -31,9 +32,10 @@ public record BareRules(
         Map<Class<?>, URI> sources,
         boolean isAlways,
         boolean isTolerant,
-        Set<Class<?>> inherited) {
+        Set<Class<?>> inherited,
+        boolean isOncePerSubject) {
 
-    public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false, false, Set.of());
+    public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false, false, Set.of(), false);
 
     /** The type of a foreign record without a value. */
     public static final String TOMBSTONE_TYPE = "kafka.tombstone";
@@ -45,19 +47,36 @@ public record BareRules(
     }
 
     public static BareRules tolerating(Place type) {
-        return new BareRules(type, null, null, Map.of(), false, true, Set.of());
+        return new BareRules(type, null, null, Map.of(), false, true, Set.of(), false);
     }
 
     public BareRules type(Place place) {
-        return new BareRules(requireNonNull(place, "place"), id, subject, sources, isAlways, isTolerant, inherited);
+        return new BareRules(
+                requireNonNull(place, "place"),
+                id,
+                subject,
+                sources,
+                isAlways,
+                isTolerant,
+                inherited,
+                isOncePerSubject);
     }
 
     public BareRules id(Place place) {
-        return new BareRules(type, requireNonNull(place, "place"), subject, sources, isAlways, isTolerant, inherited);
+        return new BareRules(
+                type,
+                requireNonNull(place, "place"),
+                subject,
+                sources,
+                isAlways,
+                isTolerant,
+                inherited,
+                isOncePerSubject);
     }
 
     public BareRules subject(Place place) {
-        return new BareRules(type, id, requireNonNull(place, "place"), sources, isAlways, isTolerant, inherited);
+        return new BareRules(
+                type, id, requireNonNull(place, "place"), sources, isAlways, isTolerant, inherited, isOncePerSubject);
     }
 
     public BareRules source(URI source, Class<?>... types) {
@@ -66,7 +85,7 @@ public record BareRules(
         var more = new LinkedHashMap<>(sources);
         if (types.length == 0) more.put(Object.class, source);
         for (var each : types) more.putLast(each, source);
-        return new BareRules(type, id, subject, more, isAlways, isTolerant, inherited);
+        return new BareRules(type, id, subject, more, isAlways, isTolerant, inherited, isOncePerSubject);
     }
 
     /** Returns whether a foreign record may get its position as its id. Tombstones and types without a class do. */
@@ -77,7 +96,16 @@ public record BareRules(
     }
 
     public BareRules always() {
-        return new BareRules(type, id, subject, sources, true, isTolerant, inherited);
+        return new BareRules(type, id, subject, sources, true, isTolerant, inherited, isOncePerSubject);
+    }
+
+    public BareRules oncePerSubject() {
+        return new BareRules(type, id, subject, sources, isAlways, isTolerant, inherited, true);
+    }
+
+    /** Returns whether the subscription reads no bare messages. */
+    public boolean areNone() {
+        return equals(NONE) || equals(NONE.oncePerSubject());
     }
 
     /** Gives a subtype the source of its parent, unless it has its own. */
@@ -87,7 +115,7 @@ public record BareRules(
         if (sources.containsKey(parent)) more.putIfAbsent(subtype, sources.get(parent));
         var classes = new HashSet<>(inherited);
         classes.add(subtype);
-        return new BareRules(type, id, subject, more, isAlways, isTolerant, Set.copyOf(classes));
+        return new BareRules(type, id, subject, more, isAlways, isTolerant, Set.copyOf(classes), isOncePerSubject);
     }
 
     /** @throws ConfigurationException if one value names two of the types */
@@ -117,7 +145,8 @@ public record BareRules(
                 both,
                 isAlways || other.isAlways,
                 isTolerant && other.isTolerant,
-                inherited);
+                inherited,
+                isOncePerSubject || other.isOncePerSubject);
     }
 
     private static <T> @Nullable T either(@Nullable T one, @Nullable T other, String setting, String queue) {

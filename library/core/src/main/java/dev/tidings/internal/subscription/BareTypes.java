@@ -111,6 +111,9 @@ public final class BareTypes {
 
     /** Services often have copies of a class, each in its own package. */
     private String bySimpleName(String className) {
+        for (var each : eventClasses)
+            if (!each.headers().containsKey(BinaryHeaders.TYPE_ID)
+                    && each.javaClass().getName().equals(className)) return each.name();
         var simple = className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
         var same = eventClasses.stream()
                 .filter(each -> each.javaClass().getSimpleName().equals(simple))

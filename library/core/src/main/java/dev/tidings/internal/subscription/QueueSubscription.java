@@ -259,6 +259,11 @@ public final class QueueSubscription implements Subscription {
         return with(settings.bare(bareRules().always()));
     }
 
+    @Override
+    public QueueSubscription oncePerSubject() {
+        return with(settings.bare(bareRules().oncePerSubject()));
+    }
+
     public BareRules bareRules() {
         return settings.bare();
     }

@@ -13,11 +13,14 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PendingBatch;
+import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
+import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.spi.store.Store;
 import java.net.URI;
 import java.sql.Connection;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** The entry point of this package: creates publishers and units of work. Thread-safe. */
@@ -47,6 +50,11 @@ public final class Messaging {
     /** Turns stable ids on, and reports the messages that bypass the outbox. Call it before all else. */
     public void archiveTo(DirectSends direct) {
         factory.archiveTo(direct);
+    }
+
+    /** Call it before the first message. */
+    public void reportVerdictsTo(BiConsumer<PendingMessage, PublishOutcome> verdicts) {
+        publisher.reportVerdictsTo(verdicts);
     }
 
     /** Returns a publisher that sends directly to the broker. */

@@ -69,6 +69,8 @@ public final class Lookout {
             }
         // The status of the connection tells of a broker that does not answer.
         if (ofQueues.await(deadline) instanceof Reading.Told(var troubles)) all.addAll(troubles);
+        // The store has the others, unless the service has none or cannot write to it.
+        work.changes().get().stream().filter(TroubleKind.TOPOLOGY_LOST::is).forEach(each -> addIfNew(all, each));
         for (var own : own())
             if (TroubleKind.QUEUE_LATE.is(own)) keepOlder(all, own);
             else all.add(own);
@@ -76,6 +78,12 @@ public final class Lookout {
                 .filter(trouble -> !isExplained(trouble, all))
                 .map(Lookout::withoutCredentials)
                 .toList();
+    }
+
+    private static void addIfNew(List<Trouble> all, Trouble trouble) {
+        if (all.stream()
+                .noneMatch(each ->
+                        each.code().equals(trouble.code()) && each.name().equals(trouble.name()))) all.add(trouble);
     }
 
     /** The oldest message of a queue may be with this instance, or in a partition that it has not fetched. */

@@ -67,6 +67,13 @@ public enum TroubleKind {
     JOB_STALLED(WARNING, STORE, "A bulk job does not continue", faces("stalledJobs", "JobStalled", Page.ACTIVITY)),
     MESSAGES_MISSING(ERROR, STORE, "Messages are missing", faces("missingMessages", "MessagesMissing", Page.AUDIT)),
 
+    TOPOLOGY_LOST(
+            ERROR,
+            STORE,
+            "The broker has lost a queue or an exchange",
+            faces("lostTopology", "TopologyLost", Page.AUDIT)),
+    EVENTS_UNROUTED(
+            WARNING, STORE, "Events reach no queue any more", faces("unroutedEvents", "EventsUnrouted", Page.UNROUTED)),
     QUEUE_UNCONSUMED(
             ERROR, BROKER, "Nobody consumes a queue", faces("unconsumedQueues", "SubscriptionAbsent", Page.QUEUE)),
     BROKER_DEAD_LETTERS(

@@ -36,10 +36,17 @@ class PublishRetryTest {
     @Test
     void without_a_connection_rows_wait_in_the_relay() {
         assertThat(PublishRetry.after(row(0), NOT_SENT, true, PATIENCE)).isEmpty();
-        assertThat(PublishRetry.after(row(0), unknown(Duration.ofSeconds(9)), false, PATIENCE))
+        assertThat(PublishRetry.after(row(0), unknown(Duration.ofSeconds(1)), false, PATIENCE))
                 .isEmpty();
         assertThat(PublishRetry.after(row(0), new PublishOutcome.Confirmed(), true, PATIENCE))
                 .isEmpty();
+    }
+
+    @Test
+    void a_row_whose_connection_has_stalled_before_it_ended_waits_for_the_late_copy() {
+        assertThat(PublishRetry.after(row(0), unknown(Duration.ofSeconds(9)), false, PATIENCE))
+                .hasValueSatisfying(
+                        held -> assertThat(held.until()).isEqualTo(new OutboxRecord.Wait.For(PublishRetry.LATE_COPY)));
     }
 
     @Test

@@ -73,6 +73,12 @@ final class NotingFormat extends ForwardingFormat {
     }
 
     @Override
+    public Encoded encodeShortForm(Message<?> message) {
+        written.put(message.id(), message);
+        return super.encodeShortForm(message);
+    }
+
+    @Override
     public MessageFormat mapping(MessageTypes eventClasses) {
         return new NotingFormat(super.mapping(eventClasses), written, data);
     }

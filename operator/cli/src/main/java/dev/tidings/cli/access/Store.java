@@ -197,7 +197,7 @@ public final class Store {
             throws SQLException, InterruptedException {
         var service = new Service(name, database, name);
         var missing = service.store().missingTables();
-        return missing.isEmpty() || OldTables.lackOnlyChanges(service.store())
+        return missing.isEmpty() || OldTables.lackOnlyNewer(service.store())
                 ? run(all -> work.on(List.of(service)), List.of(service.store()))
                 : lacks(service.store(), missing, database, address);
     }

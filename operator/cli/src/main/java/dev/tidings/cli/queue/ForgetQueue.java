@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true)
 final class ForgetQueue extends QueueChange {
 
-    ForgetQueue(EnvironmentVariables environment) {
-        super(environment);
+    ForgetQueue(EnvironmentVariables environment, AllPublishers publishers) {
+        super(environment, publishers);
     }
 
     @Override

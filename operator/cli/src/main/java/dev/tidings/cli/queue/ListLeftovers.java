@@ -9,8 +9,9 @@ import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.queue.Leftover;
 import dev.tidings.operations.queue.Leftovers;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Option;
 final class ListLeftovers implements Callable<Integer> {
 
     private final EnvironmentVariables environment;
+    private final AllPublishers publishers;
 
     @Mixin
     private final Store store;
@@ -29,7 +31,8 @@ final class ListLeftovers implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    ListLeftovers(EnvironmentVariables environment) {
+    ListLeftovers(EnvironmentVariables environment, AllPublishers publishers) {
+        this.publishers = publishers;
         this.environment = environment;
         this.store = new Store(environment);
     }
@@ -37,7 +40,7 @@ final class ListLeftovers implements Callable<Integer> {
     @Override
     public Integer call() {
         var access = QueuesCommand.access(environment, store);
-        return store.withEach(service -> print(new Leftovers(service, access).list()));
+        return store.withEach(service -> print(new Leftovers(service, access, publishers.beside(service)).list()));
     }
 
     private int print(List<Leftover> leftovers) {
@@ -49,7 +52,9 @@ final class ListLeftovers implements Callable<Integer> {
         } else if (leftovers.isEmpty()) store.print("Nothing is left over.");
         else printTable(leftovers);
         var failures = leftovers.stream()
-                .flatMap(each -> Optional.ofNullable(each.broker().whyUnknown()).stream())
+                .flatMap(each ->
+                        Stream.of(each.broker().whyUnknown(), each.unsent().whyUnknown()))
+                .filter(Objects::nonNull)
                 .distinct()
                 .toList();
         for (var failure : failures) store.complain(Printable.of(failure));
@@ -57,7 +62,7 @@ final class ListLeftovers implements Callable<Integer> {
     }
 
     private void printTable(List<Leftover> leftovers) {
-        var table = new Table("QUEUE", "LEFT OVER", "STORED", "IN QUEUE", "IN .DLQ", "TYPES");
+        var table = new Table("QUEUE", "LEFT OVER", "STORED", "IN QUEUE", "IN .DLQ", "UNSENT", "TYPES");
         for (var each : leftovers) {
             var broker = each.broker();
             table.row(
@@ -66,10 +71,15 @@ final class ListLeftovers implements Callable<Integer> {
                     String.valueOf(each.stored()),
                     broker.text(broker.waiting()),
                     broker.text(broker.deadLetters()),
+                    each.unsent().whyUnknown() == null
+                            ? String.valueOf(each.unsent().count())
+                            : "unknown",
                     each.bindings().isEmpty() ? "-" : each.types());
         }
         store.print(table);
         store.print("When no rollback needs them: " + store.command("queues unbind QUEUE") + ", or "
                 + store.command("queues remove QUEUE"));
+        if (leftovers.stream().anyMatch(Leftover::isWholeQueue))
+            store.print("If another service has taken a queue over, keep it: " + store.command("queues forget QUEUE"));
     }
 }

@@ -24,6 +24,7 @@ abstract class QueueChange implements Callable<Integer> {
     static final String DISCARD = "Give up the waiting messages: they never take effect. Needs --because.";
 
     private final EnvironmentVariables environment;
+    private final AllPublishers publishers;
 
     @Mixin
     final Store store;
@@ -34,7 +35,8 @@ abstract class QueueChange implements Callable<Integer> {
     @Option(names = "--because", paramLabel = "TEXT", description = "Reason, kept with the record.")
     String because = "";
 
-    QueueChange(EnvironmentVariables environment) {
+    QueueChange(EnvironmentVariables environment, AllPublishers publishers) {
+        this.publishers = publishers;
         this.environment = environment;
         this.store = new Store(environment);
     }
@@ -63,11 +65,12 @@ abstract class QueueChange implements Callable<Integer> {
         return store.withAllServices(services -> {
             var owners = new ArrayList<Leftovers>();
             for (var service : services) {
-                var leftovers = new Leftovers(service, access);
+                var leftovers = new Leftovers(service, access, publishers.beside(service));
                 if (leftovers.knows(queue)) owners.add(leftovers);
             }
             // The broker may have a queue that no store knows.
-            if (owners.isEmpty()) owners.add(new Leftovers(services.getFirst(), access));
+            if (owners.isEmpty())
+                owners.add(new Leftovers(services.getFirst(), access, publishers.beside(services.getFirst())));
             if (owners.size() == 1) return run(owners.getFirst(), "");
             int exitCode = Exit.DONE;
             for (var each : choose(owners))

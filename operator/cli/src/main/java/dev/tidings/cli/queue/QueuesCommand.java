@@ -14,19 +14,25 @@ import picocli.CommandLine.Command;
             "Exit code 3: the queue is still needed, or messages wait and --discard is missing."
         },
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "(list | unbind | remove | forget)",
-        footer = {"", "It needs the database and the broker, with the variables that tidings doctor --help lists."})
+        synopsisSubcommandLabel = "(list | unbind | remove | forget | clear-lost)",
+        footer = {
+            "",
+            "It needs the database and the broker, with the variables that tidings doctor --help lists.",
+            "Name the publishers' databases with TIDINGS_DATABASE_URL_2 and so on, to count their scheduled messages."
+        })
 public final class QueuesCommand {
 
     private QueuesCommand() {}
 
     public static CommandLine commandLine(Map<String, String> variables) {
         var environment = new EnvironmentVariables(variables);
-        return new CommandLine(new QueuesCommand())
-                .addSubcommand(new ListLeftovers(environment))
-                .addSubcommand(new UnbindQueue(environment))
-                .addSubcommand(new RemoveQueue(environment))
-                .addSubcommand(new ForgetQueue(environment));
+        var command = new CommandLine(new QueuesCommand());
+        var publishers = new AllPublishers(variables, command);
+        return command.addSubcommand(new ListLeftovers(environment, publishers))
+                .addSubcommand(new UnbindQueue(environment, publishers))
+                .addSubcommand(new RemoveQueue(environment, publishers))
+                .addSubcommand(new ForgetQueue(environment, publishers))
+                .addSubcommand(new ClearLost(new Store(environment)));
     }
 
     static QueueAccess access(EnvironmentVariables environment, Store store) {

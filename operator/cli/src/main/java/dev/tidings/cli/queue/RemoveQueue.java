@@ -20,8 +20,8 @@ final class RemoveQueue extends QueueChange {
     @Option(names = "--discard", description = DISCARD)
     private boolean discards;
 
-    RemoveQueue(EnvironmentVariables environment) {
-        super(environment);
+    RemoveQueue(EnvironmentVariables environment, AllPublishers publishers) {
+        super(environment, publishers);
     }
 
     @Override

@@ -24,8 +24,8 @@ final class UnbindQueue extends QueueChange {
     @Option(names = "--discard", description = DISCARD)
     private boolean discards;
 
-    UnbindQueue(EnvironmentVariables environment) {
-        super(environment);
+    UnbindQueue(EnvironmentVariables environment, AllPublishers publishers) {
+        super(environment, publishers);
     }
 
     @Override

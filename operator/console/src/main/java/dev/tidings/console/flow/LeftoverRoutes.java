@@ -25,7 +25,7 @@ public final class LeftoverRoutes {
     private static final String PAGE = "flow/leftovers";
 
     private static final String LEFTOVER = """
-        {"service": "mails", "queue": "mails.queue", "kind": "bindings", "stored": 3,
+        {"service": "mails", "queue": "mails.queue", "kind": "bindings", "stored": 3, "unsent": 0,
          "bindings": [{"type": "order.placed", "exchange": "order.events", "routingKey": "order.placed"}],
          "broker": {"waiting": 0, "deadLetters": 0, "consumers": 1}}""";
 
@@ -123,7 +123,7 @@ public final class LeftoverRoutes {
     }
 
     private static Leftovers leftovers(Call call, Service service) {
-        return new Leftovers(service, call.services()::openQueues);
+        return new Leftovers(service, call.services()::openQueues, call.services()::ask);
     }
 
     /** Returns the value {@code queue}, if a broker can have this name. */

@@ -5,7 +5,7 @@ import dev.tidings.console.web.Context;
 import dev.tidings.console.web.Response;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Routes;
-import dev.tidings.operations.doctor.JsonReport;
+import dev.tidings.operations.doctor.report.JsonReport;
 
 /** The addresses of the page Overview. */
 public final class OverviewRoutes {

@@ -51,6 +51,7 @@ public record Remedy(@Nullable String href, String label, String advice) {
             case SAGAS_STUCK -> "Resume or skip";
             case SAGAS_FAILING -> "Retry or cancel";
             case MESSAGES_MISSING -> "Repair the queue";
+            case EVENTS_UNROUTED -> "Send or dismiss";
             case QUEUE_PAUSED -> "Resume the queue";
             case PROJECTION_PARKED -> "Retry the streams";
             default -> null;
@@ -61,6 +62,7 @@ public record Remedy(@Nullable String href, String label, String advice) {
         return switch (page.split("\\?", 2)[0]) {
             case "flow" -> "See the flow";
             case "flow/leftovers" -> "See the leftovers";
+            case "audit" -> "See the audit";
             case "flow/queue" -> "Open the queue";
             case "failed/retries" -> "See the retries";
             case "failed/scheduled" -> "See the schedule";

@@ -4,14 +4,19 @@ import dev.tidings.StoreException;
 import dev.tidings.operations.text.Tool;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.StoreInspection;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
 /** The remedy for tables of an earlier release. */
 public final class OldTables {
 
-    /** The last migration of preview 4. Later ones add only the record of changes, and the archive. */
+    /** The last migrations of previews 4 and 5. Later ones add only tables that few verbs need. */
     private static final int BEFORE_CHANGES = 24;
+
+    private static final int BEFORE_ROUTES = 29;
+
+    private static final Set<String> OF_ROUTES = Set.of("outbox_route", "outbox_unrouted", "service_topology");
 
     private static final Set<String> OF_CHANGES = Set.of(
             "service_revision",
@@ -26,14 +31,24 @@ public final class OldTables {
 
     private OldTables() {}
 
-    /** Returns whether the tables serve everything but the verb {@code queues} and the archive. */
+    /** Returns whether the tables serve everything but the verbs {@code queues} and {@code unrouted}, and the archive. */
     public static boolean lackOnlyChanges(StoreInspection store) {
-        return OF_CHANGES.equals(Set.copyOf(store.missingTables())) && versionOf(store) == BEFORE_CHANGES;
+        var missing = new HashSet<>(store.missingTables());
+        return missing.containsAll(OF_ROUTES)
+                && missing.removeAll(OF_ROUTES)
+                && missing.equals(OF_CHANGES)
+                && versionOf(store) == BEFORE_CHANGES;
+    }
+
+    /** Returns whether the tables lack something, and still serve most verbs. */
+    public static boolean lackOnlyNewer(StoreInspection store) {
+        return lackOnlyChanges(store)
+                || (OF_ROUTES.equals(Set.copyOf(store.missingTables())) && versionOf(store) == BEFORE_ROUTES);
     }
 
     /** Returns whether the verbs find their tables. */
     public static boolean areUsable(StoreInspection store) {
-        return store.missingTables().isEmpty() || lackOnlyChanges(store);
+        return store.missingTables().isEmpty() || lackOnlyNewer(store);
     }
 
     private static int versionOf(StoreInspection store) {

@@ -45,7 +45,7 @@ final class DatabaseChecks {
     private void lookAt(Service service, List<String> there, Examination ofService) {
         var store = service.store();
         if (!ofService.run(new SchemaTables(store, there)).isEmpty()
-                && !ofService.ask("schema " + store.schema(), () -> OldTables.lackOnlyChanges(store), false)) return;
+                && !ofService.ask("schema " + store.schema(), () -> OldTables.lackOnlyNewer(store), false)) return;
         ofService.run(new SchemaChecks(new Tables(service, bounds), maxAge).all());
         List<RecordedQueue> recorded = ofService.ask(
                 "queues of " + store.schema(),

@@ -41,8 +41,9 @@ public final class EditedIdentity {
         if (before.containsKey("specversion") && id.equals(before.get("id"))) {
             for (var name : List.of("id", "source", "time")) require(name, before.get(name), after.get(name));
             if (letter.blocks() && OrderKey.in(letter.message().subject()) == null)
-                require("subject", letter.message().subject(), after.get("subject"));
-        } else if (SOURCE_OF_PLAIN_ENVELOPE.matcher(source).matches()) {
+                require("subject", before.get("subject"), after.get("subject"));
+        } else if (SOURCE_OF_PLAIN_ENVELOPE.matcher(source).matches()
+                || id.equals(properties.text(BinaryHeaders.BESIDE_SHORT_FORM + "id"))) {
             require("id", id, after.containsKey("id") ? after.get("id") : properties.messageId());
             require("timestamp", before.get("timestamp"), after.get("timestamp"));
         }

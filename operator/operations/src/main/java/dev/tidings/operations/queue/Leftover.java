@@ -12,7 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param stored retries, dead letters and blocked messages in the store; of bindings, only their own
  */
-public record Leftover(String queue, boolean isWholeQueue, List<Route> bindings, long stored, OnBroker broker) {
+public record Leftover(
+        String queue, boolean isWholeQueue, List<Route> bindings, long stored, Unsent unsent, OnBroker broker) {
 
     /**
      * The broker's figures for the whole queue, because it does not count by type.
@@ -40,7 +41,11 @@ public record Leftover(String queue, boolean isWholeQueue, List<Route> bindings,
 
     /** Returns whether its removal may give up messages. */
     public boolean mayHaveMessages() {
-        return stored > 0 || !broker.isKnown() || broker.waiting > 0 || (isWholeQueue && broker.deadLetters > 0);
+        return stored > 0
+                || unsent.mayExist()
+                || !broker.isKnown()
+                || broker.waiting > 0
+                || (isWholeQueue && broker.deadLetters > 0);
     }
 
     public String kind() {
@@ -56,8 +61,12 @@ public record Leftover(String queue, boolean isWholeQueue, List<Route> bindings,
         return route.type().isEmpty() ? route.key() : route.type();
     }
 
-    /** Returns a sentence with the numbers of waiting messages. */
+    /** Returns sentences with the numbers of waiting messages. */
     public String waiting() {
+        return arrived() + unsent.sentences();
+    }
+
+    private String arrived() {
         var inStore = "Waiting messages: " + stored + " in the store, ";
         if (!broker.isKnown()) return inStore + "and an unknown number on the broker. " + broker.whyUnknown;
         return inStore
@@ -68,6 +77,11 @@ public record Leftover(String queue, boolean isWholeQueue, List<Route> bindings,
 
     /** Returns the sentences that report its removal. */
     public String afterRemoval() {
+        return removed()
+                + (unsent.count() == 0 ? "" : " Unsent messages that no longer reach it: " + unsent.count() + ".");
+    }
+
+    private String removed() {
         if (isWholeQueue)
             return "Removed: " + queue + ". Discarded messages: "
                     + broker.text(stored + broker.waiting + broker.deadLetters) + ".";
@@ -80,7 +94,8 @@ public record Leftover(String queue, boolean isWholeQueue, List<Route> bindings,
                 .objectNode()
                 .put("queue", queue)
                 .put("kind", kind())
-                .put("stored", stored);
+                .put("stored", stored)
+                .put("unsent", unsent.whyUnknown() == null ? (Long) unsent.count() : null);
         var array = json.putArray("bindings");
         for (var each : bindings)
             array.addObject()

@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * Lists and removes the leftovers of one service. Each change asks the broker first and deletes the record last, so it
  * can be repeated after a failure. A change that is not allowed throws {@link QueueRefusal}.
  */
-public record Leftovers(Service service, QueueAccess access) {
+public record Leftovers(Service service, QueueAccess access, Unsent.Publishers publishers) {
+
+    public Leftovers(Service service, QueueAccess access) {
+        this(service, access, Unsent.Publishers.beside(service));
+    }
 
     /**
      * A person's request.
@@ -57,7 +61,12 @@ public record Leftovers(Service service, QueueAccess access) {
 
     private Leftover leftover(String queue, boolean isWhole, List<Route> routes, OnBroker figures) throws SQLException {
         var tables = new QueueTables(service, queue);
-        return new Leftover(queue, isWhole, routes, isWhole ? tables.stored() : tables.strays(routes), figures);
+        var staying = RecordedQueue.named(service, queue).stream()
+                .flatMap(each -> Stream.concat(each.kept().stream(), each.left().stream()))
+                .filter(each -> !routes.contains(each))
+                .toList();
+        var unsent = Unsent.of(publishers, new Unsent.Ending(queue, isWhole, routes, staying));
+        return new Leftover(queue, isWhole, routes, isWhole ? tables.stored() : tables.strays(routes), unsent, figures);
     }
 
     /** Returns whether the store has a record or a message of the queue. */

@@ -112,7 +112,7 @@ public final class Database {
             return new Flaw(
                     "has none of Tidings' tables",
                     "Create them: " + Tool.COMMAND + " schema --schema " + store.schema() + " prints the SQL.");
-        if (!missing.isEmpty() && OldTables.lackOnlyChanges(store)) return null;
+        if (!missing.isEmpty() && OldTables.lackOnlyNewer(store)) return null;
         var update = OldTables.remedy(store);
         if (update.isPresent())
             return new Flaw("has tables older than migration " + Migrations.latest(), update.orElseThrow());

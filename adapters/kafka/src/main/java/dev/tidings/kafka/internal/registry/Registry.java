@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -208,12 +209,19 @@ public final class Registry {
 
     /** Returns whether any queue gets such a message. */
     public boolean routes(String topic, String routingKey) {
-        for (var binding : log.keys(bindingsOn(topic)))
-            if (matches(binding.pattern(), routingKey) && startedOn(binding.owner(), topic) != null) return true;
-        return log.all(TEMPORARIES).values().stream()
+        return patternsOn(topic).stream().anyMatch(pattern -> matches(pattern, routingKey));
+    }
+
+    /** Returns the patterns by which queues read a topic. */
+    public List<String> patternsOn(String topic) {
+        var lasting = log.keys(bindingsOn(topic)).stream().filter(binding -> startedOn(binding.owner(), topic) != null);
+        var temporary = log.all(TEMPORARIES).values().stream()
                 .filter(each -> !isOlder(each, RENEWAL.multipliedBy(3)))
                 .flatMap(each -> each.bindings().stream())
-                .anyMatch(binding -> binding.owner().equals(topic) && matches(binding.pattern(), routingKey));
+                .filter(binding -> binding.owner().equals(topic));
+        return Stream.concat(lasting, temporary)
+                .map(binding -> binding.pattern())
+                .toList();
     }
 
     public static boolean matches(String pattern, String routingKey) {

@@ -6,6 +6,7 @@ import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.StoredText;
 import dev.tidings.postgres.internal.saga.MissingSagaVersions;
+import dev.tidings.postgres.internal.service.PostgresTopology;
 import dev.tidings.spi.store.Attention;
 import dev.tidings.spi.store.TroubleRecords;
 import java.sql.Array;
@@ -26,8 +27,14 @@ public final class PostgresTroubles implements TroubleRecords, StoreInstances {
         select queue, sum(value::bigint)::bigint as messages from {schema}.archive_queue, jsonb_each(missing)
          group by queue having sum(value::bigint) > 0""";
 
+    /** Selects the types that reach no queue any more, with the numbers of their kept and their lost events. */
+    public static final String UNROUTED = """
+        select type, sum(kept)::bigint as kept, sum(lost)::bigint as lost from {schema}.outbox_route
+         where kept + lost > 0 group by type order by type""";
+
     private static final String FIND = "select code, name, rows, waited, why from {schema}.troubles(?)"
-            + " union all select 'messages-missing', queue, messages, null, '' from (" + MISSING + ") m";
+            + " union all select 'messages-missing', queue, messages, null, '' from (" + MISSING + ") m"
+            + " union all select 'events-unrouted', type, kept + lost, null, '' from (" + UNROUTED + ") u";
 
     /** Skips locked rows, because another instance deletes or renews them. */
     private static final String NOTE = """
@@ -62,6 +69,7 @@ public final class PostgresTroubles implements TroubleRecords, StoreInstances {
     public List<Trouble> find() {
         var all = new ArrayList<>(ofFunction());
         all.addAll(MissingSagaVersions.in(database, schema));
+        all.addAll(new PostgresTopology(database, schema).losses());
         return all;
     }
 

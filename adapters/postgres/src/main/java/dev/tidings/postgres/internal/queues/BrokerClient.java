@@ -6,10 +6,12 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.ports.KnownTopology;
 import dev.tidings.internal.ports.LocalDelivery;
 import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.internal.ports.QueueReaders;
 import dev.tidings.internal.ports.ReaderTags;
+import dev.tidings.internal.ports.Routing;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.spi.Broker;
@@ -139,6 +141,8 @@ public final class BrokerClient implements Broker {
 
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
+        if (port == KnownTopology.class) return port.cast(reader.topology().known());
+        if (port == Routing.class) return port.cast(new OneDatabase());
         if (port == LocalDelivery.class) return port.cast(writer);
         if (port == ReaderTags.class) return port.cast(reader.tags());
         if (port == QueueReaders.class) return port.cast(new PostgresQueueReaders(database, statements, this));
@@ -147,9 +151,24 @@ public final class BrokerClient implements Broker {
                 : null;
     }
 
+    /** By default each service keeps its queues in its own database, where no other service finds them. */
+    private static final class OneDatabase implements Routing {
+
+        @Override
+        public String advice() {
+            return "A subscriber with another database gets messages only if both services keep their queues in one: set"
+                    + " tidings.broker.postgres.url, or in plain Java the DataSource of PostgresBroker.";
+        }
+    }
+
     @Override
     public BrokerStatus status() {
-        return state.status();
+        return reader.topology().known().shown(state.status());
+    }
+
+    @Override
+    public boolean takesMessages() {
+        return state.connected() != null && !reader.topology().known().isHolding();
     }
 
     @Override

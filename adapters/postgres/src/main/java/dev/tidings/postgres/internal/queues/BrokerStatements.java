@@ -2,6 +2,7 @@ package dev.tidings.postgres.internal.queues;
 
 import dev.tidings.MessageProperties;
 import dev.tidings.Trouble;
+import dev.tidings.internal.ports.KnownTopology;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.postgres.PostgresBroker;
@@ -29,6 +30,12 @@ import org.slf4j.LoggerFactory;
 
 /** The calls of the functions in the queues' migrations, which state their rules. Each method is one statement. */
 record BrokerStatements(Schema schema) {
+
+    private static final String MISSING = """
+        select number from unnest(?::text[], ?::text[]) with ordinality p (kind, name, number)
+         where case kind when 'QUEUE' then not exists (select from {schema}.queue q where q.name = p.name)
+                         else not exists (select from {schema}.exchange e where e.name = p.name) end
+         order by number""";
 
     private static final Logger log = LoggerFactory.getLogger(PostgresBroker.class);
 
@@ -71,6 +78,20 @@ record BrokerStatements(Schema schema) {
                 texts(bindings, Binding::queue),
                 texts(bindings, Binding::pattern),
                 texts(bindings, BrokerStatements::expressionOf));
+    }
+
+    /** Returns those of the parts that do not exist. */
+    List<KnownTopology.Part> missing(Connection connection, List<KnownTopology.Part> parts) throws SQLException {
+        try (var statement = connection.prepareStatement(schema.in(MISSING))) {
+            statement.setObject(
+                    1, parts.stream().map(each -> each.kind().name()).toArray(String[]::new));
+            statement.setObject(2, parts.stream().map(KnownTopology.Part::name).toArray(String[]::new));
+            var missing = new ArrayList<KnownTopology.Part>();
+            try (var rows = statement.executeQuery()) {
+                while (rows.next()) missing.add(parts.get(rows.getInt(1) - 1));
+            }
+            return missing;
+        }
     }
 
     private static @Nullable String expressionOf(Binding binding) {

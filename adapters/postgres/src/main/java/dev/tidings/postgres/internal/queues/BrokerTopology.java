@@ -3,11 +3,16 @@ package dev.tidings.postgres.internal.queues;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.internal.ports.KnownTopology;
+import dev.tidings.internal.ports.KnownTopology.Kind;
+import dev.tidings.internal.ports.KnownTopology.Part;
 import dev.tidings.internal.ports.Removal;
 import dev.tidings.postgres.internal.jdbc.Database;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The topology that a client declares in each session, because another server may lack it. Thread-safe. */
@@ -26,6 +32,7 @@ final class BrokerTopology {
     private final Queue<CompletableFuture<Void>> requests = new ConcurrentLinkedQueue<>();
     private final AtomicReference<Topology> wanted = new AtomicReference<>(Topology.empty());
     private final ReadWriteLock declaring = new ReentrantReadWriteLock();
+    private final KnownTopology known = new KnownTopology(Environment.system());
     private volatile @Nullable BrokerSession declaredIn;
 
     BrokerTopology(Database database, BrokerStatements statements) {
@@ -50,6 +57,10 @@ final class BrokerTopology {
         }
     }
 
+    KnownTopology known() {
+        return known;
+    }
+
     Topology wanted() {
         return requireNonNull(wanted.get());
     }
@@ -59,7 +70,7 @@ final class BrokerTopology {
     }
 
     boolean isDeclaredIn(BrokerSession session) {
-        return requests.isEmpty() && session.equals(declaredIn);
+        return requests.isEmpty() && session.equals(declaredIn) && !known.isMarkerDue();
     }
 
     /** Two threads may declare at the same time, which does no harm. */
@@ -68,13 +79,33 @@ final class BrokerTopology {
         var served = List.copyOf(requests);
         declaring.readLock().lock();
         try {
-            database.callOn(connection, open -> statements.declare(open, wanted()));
+            database.callOn(connection, this::declare);
         } finally {
             declaring.readLock().unlock();
         }
         declaredIn = session;
         for (var each : served) each.complete(null);
         requests.removeIf(CompletableFuture::isDone);
+    }
+
+    /** Looks for the known parts first, because a declaration would hide their loss. */
+    private boolean declare(Connection connection) throws SQLException {
+        var topology = wanted();
+        var marker = known.marker();
+        var parts = new ArrayList<Part>();
+        for (var name : topology.exchanges()) parts.add(new Part(Kind.EXCHANGE, name));
+        for (var name : topology.queues()) parts.add(new Part(Kind.QUEUE, name));
+        var expected = Stream.concat(Stream.ofNullable(marker), parts.stream())
+                .filter(known::expects)
+                .toList();
+        if (!expected.isEmpty()) for (var part : statements.missing(connection, expected)) known.missed(part, true);
+        if (marker != null && known.isMarkerDue()) {
+            topology = topology.exchange(marker.name());
+            parts.add(marker);
+        }
+        boolean answer = statements.declare(connection, topology);
+        parts.forEach(known::found);
+        return answer;
     }
 
     /** Declares again, because somebody may have deleted a queue. */

@@ -45,7 +45,8 @@ public final class MigrationScripts {
             "V26__broker_notes.sql",
             "V27__reservations.sql",
             "V28__rows_below_floors.sql",
-            "V29__archive.sql");
+            "V29__archive.sql",
+            "V30__routes.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

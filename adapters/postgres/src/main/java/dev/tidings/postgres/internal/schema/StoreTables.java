@@ -57,7 +57,10 @@ public final class StoreTables {
             "archive",
             "archive_state",
             "archive_instance",
-            "archive_queue");
+            "archive_queue",
+            "outbox_route",
+            "outbox_unrouted",
+            "service_topology");
 
     private StoreTables() {}
 }

@@ -39,6 +39,14 @@ public final class PostgresChanges implements ChangeRecords {
     private static final String STORED = """
         select id, type, exchange, routing_key from {schema}.unhandled where queue = ? and id > ? order by id limit 2000""";
 
+    private static final String COPY = """
+        insert into {schema}.unhandled (queue, {columns})
+        select ?, {columns} from {schema}.unhandled where id = any(?::bigint[]) order by id
+            on conflict do nothing returning id""".replace("{columns}", """
+        state, source, message_id, time, type, subject, correlation_id, blocks, due_at, attempts, ended, replays, came_at,
+        first_failure, last_failure, reason, awaits_version_since, detail, exception, stack, exchange, routing_key,
+        properties, body, edited_body, discarded_at, discard_reason""");
+
     private final Database database;
     private final Schema schema;
 
@@ -166,6 +174,12 @@ public final class PostgresChanges implements ChangeRecords {
     @Override
     public void handOver(List<Long> ids, String heir) {
         ask(HAND_OVER, row -> true, ids.stream().mapToLong(Long::longValue).toArray(), heir);
+    }
+
+    @Override
+    public void copy(List<Long> ids, String heir) {
+        var numbers = ids.stream().mapToLong(Long::longValue).toArray();
+        handOver(ask(COPY, row -> row.getLong(1), heir, numbers), heir); // wakes those that waited for a handler
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.tidings.internal.ports.ArchiveRecords;
 import dev.tidings.internal.ports.BrokerNotes;
 import dev.tidings.internal.ports.ChangeRecords;
 import dev.tidings.internal.ports.Port;
+import dev.tidings.internal.ports.TopologyRecords;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
@@ -111,6 +112,7 @@ public final class PostgresServiceRecords implements ServiceRecords, Port.Provid
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
         if (port == BrokerNotes.class) return port.cast(new PostgresBrokerNotes(database, schema));
+        if (port == TopologyRecords.class) return port.cast(new PostgresTopology(database, schema));
         if (port == ArchiveRecords.class) return port.cast(new PostgresArchive(database, schema));
         return port == ChangeRecords.class ? port.cast(new PostgresChanges(database, schema)) : null;
     }

@@ -2,6 +2,7 @@ package dev.tidings.internal.consumer.intake;
 
 import dev.tidings.spi.store.Failure;
 import java.time.Instant;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The decision of the {@link Deduplication} whether a handler runs. */
@@ -27,6 +28,16 @@ public sealed interface Admission {
      * @param adoption makes this instance the holder of the claim, and returns the stored message
      */
     record Stored(Supplier<InboundMessage> adoption) implements Admission {}
+
+    /** No handler runs: a version with a split handler has done only some of its parts, which this one would repeat. */
+    record PartlyHandled(Set<String> queues) implements Admission {
+
+        public Failure asFailure(int attempts) {
+            var detail = "a version that has split this handler did only the part of " + String.join(", ", queues)
+                    + ". Deploy that version again, and replay the message there. Or do the rest by hand, and discard it";
+            return new Failure(attempts, "partly-handled", detail, null, null, null);
+        }
+    }
 
     /** No handler runs: the inbox no longer knows whether a message of this time took effect. */
     record TooOld(Instant time) implements Admission {

@@ -91,7 +91,7 @@ public final class BareMessages {
             BareRules rules,
             MessageFormat format,
             Environment environment) {
-        if (rules.equals(BareRules.NONE)) return null;
+        if (rules.areNone()) return null;
         if (rules.type() == null)
             throw refusal(
                     subscription,
@@ -253,7 +253,9 @@ public final class BareMessages {
     private @Nullable String subjectOf(IncomingMessage incoming, Map<String, String> fields, String name) {
         var found = subject == null ? null : subject.in(incoming, fields);
         if (found == null) found = ForeignRecords.keyOf(incoming);
-        if (found == null && subscription.ordering() != Ordering.NONE && !hasMissedSubject.getAndSet(true))
+        var declared = handled.types().named(name);
+        boolean isInData = declared != null && declared.declaresSubject();
+        if (found == null && !isInData && subscription.ordering() != Ordering.NONE && !hasMissedSubject.getAndSet(true))
             log.warn(
                     "message without a subject has no order, {} type={} subject-from={}; this is logged once",
                     subscription.queue(),

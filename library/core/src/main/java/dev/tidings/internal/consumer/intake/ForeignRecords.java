@@ -103,10 +103,13 @@ public final class ForeignRecords {
     /** Gives a message without a subject the key of its record. */
     static Message<?> keyed(Message<?> message, IncomingMessage incoming) {
         var key = message.subject() == null ? keyOf(incoming) : null;
-        if (key == null) return message;
+        return key == null ? message : withSubject(message, key);
+    }
+
+    static Message<?> withSubject(Message<?> message, String subject) {
         return Message.builder(message.id(), message.source(), message.type(), message.data())
                 .time(message.time())
-                .subject(key)
+                .subject(subject)
                 .dataschema(message.dataschema())
                 .correlationId(message.correlationId())
                 .causationId(message.causationId())

@@ -28,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +85,8 @@ public final class IdempotentReceiver implements Deduplication {
     @Override
     public Admission admit(InboundMessage inbound, Message<?> message) throws Exception {
         var claim = inbound.claim();
+        var ofSplit = admitAfterSplit(inbound, message);
+        if (ofSplit != null) return ofSplit;
         if (claim != null) return isHandled(claim, message) ? skipDuplicate(inbound, message) : Admission.HANDLE;
         if (needsNoLookup(inbound, message)) return Admission.HANDLE;
         var sought = sought(message);
@@ -96,6 +99,25 @@ public final class IdempotentReceiver implements Deduplication {
             case BLOCKED -> waitsBehind(inbound, message) ? Admission.SKIP : copies.begin(inbound, message);
             case UNSEEN -> copies.begin(inbound, message);
         };
+    }
+
+    /** Returns null unless queues from before or after a split have handled the message. */
+    private @Nullable Admission admitAfterSplit(InboundMessage inbound, Message<?> message) throws Exception {
+        var split = memory.inbox().splitOf(queue, message.type());
+        if (split.isNone()) return null;
+        var handlers = fromStore(() -> memory.inbox().handlersAmong(split.queues(), message));
+        if (handlers.isEmpty()) return null;
+        if (split.isDoneBy(handlers)) return skipDuplicate(inbound, message);
+        // A message that is stored, or must wait behind another, comes here again with its claim.
+        boolean isNext = inbound.claim() != null ? !isInInbox(message) : lookUp(message) == DeduplicationResult.UNSEEN;
+        return isNext ? new Admission.PartlyHandled(handlers) : null;
+    }
+
+    private boolean isUntouchedBySplit(Message<?> message) throws InterruptedException {
+        var split = memory.inbox().splitOf(queue, message.type());
+        return split.isNone()
+                || fromStore(() -> memory.inbox().handlersAmong(split.queues(), message))
+                        .isEmpty();
     }
 
     /** A first copy may have to wait behind a stored message, and linked queues may each get one. */
@@ -146,6 +168,7 @@ public final class IdempotentReceiver implements Deduplication {
         var known = new HashSet<MessageIdentity>();
         for (int i = 0; i < items.size(); i++)
             if (results.get(i) == DeduplicationResult.UNSEEN
+                    && isUntouchedBySplit(messageOf.apply(items.get(i)))
                     && known.add(MessageIdentity.of(sought.get(i).key()))) unseen.add(items.get(i));
         return unseen;
     }

@@ -36,7 +36,8 @@ public record MessageReader(
         Limits limits,
         @Nullable BareMessages bare,
         @Nullable RawMessages raw,
-        ForeignRecords records) {
+        ForeignRecords records,
+        PeerSubjects subjects) {
 
     private static final MessageTypes NONE = MessageTypes.of(List.of());
 
@@ -48,7 +49,8 @@ public record MessageReader(
                 limits,
                 null,
                 null,
-                new ForeignRecords(false));
+                new ForeignRecords(false),
+                PeerSubjects.NONE);
     }
 
     /** Returns the names of the handled types, with their {@linkplain BareMessages#otherNames other names}. */
@@ -71,8 +73,10 @@ public record MessageReader(
                 inbound.translateWith(bare);
             }
             var content = records.completed(decode(inbound), inbound);
-            if (claim != null && content.message() != null) requireSame(claim, content.message(), inbound.isBare());
-            return content;
+            var message = content.message();
+            if (message == null) return content;
+            if (claim != null) requireSame(claim, message, inbound.isBare(), subjects.mayDerive(message));
+            return new Content(completed(message, inbound.withAttributes()), content.failure(), content.isPersonal());
         } catch (Throwable e) {
             return new Content(null, e);
         }
@@ -86,7 +90,11 @@ public record MessageReader(
     Message<?> readAgain(IncomingMessage incoming, @Nullable Supplier<Connection> transaction) {
         var message =
                 (transaction == null ? format : format.in(transaction)).decode(incoming, handled.typesFor(incoming));
-        return ForeignRecords.keyed(message, incoming);
+        return completed(ForeignRecords.keyed(message, incoming), incoming);
+    }
+
+    private Message<?> completed(Message<?> message, IncomingMessage incoming) {
+        return subjects.completed(message, handled.types().named(message.type()), incoming, format);
     }
 
     /** A body that is too large is never parsed. */
@@ -162,8 +170,9 @@ public record MessageReader(
      *
      * @param isBare a bare message keeps its id. Its source changes when a later version knows its type; the claim then
      *     checks the old identity, and the commit the new one
+     * @param mayDerive whether its subject is in its data, which may have been unreadable
      */
-    private static void requireSame(Claimed claim, Message<?> message, boolean isBare) {
+    private static void requireSame(Claimed claim, Message<?> message, boolean isBare, boolean mayDerive) {
         var kept = claim.message();
         var key = InboxKey.of(kept.queue(), message);
         if (!isBare && kept.key() != null && !kept.key().equals(key))
@@ -171,7 +180,7 @@ public record MessageReader(
         // An unreadable record, or a repaired message, has waited under a key that need not be its subject.
         boolean isUnderKey =
                 (kept.key() == null && ForeignRecords.isOne(kept.incoming())) || OrderKey.in(kept.subject()) != null;
-        if (kept.blocks() && !isUnderKey && !Objects.equals(kept.subject(), message.subject()))
+        if (kept.blocks() && !isUnderKey && !mayDerive && !Objects.equals(kept.subject(), message.subject()))
             throw another("subject", kept.subject(), message.subject());
     }
 

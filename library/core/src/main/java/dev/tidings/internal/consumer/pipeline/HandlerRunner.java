@@ -62,6 +62,7 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
             case Admission.Duplicate() -> answerAgain(attempt, message, content);
             case Admission.Skip() -> SKIPPED;
             case Admission.Stored(var adoption) -> new AttemptOutcome.Stored(adoption);
+            case Admission.PartlyHandled partly -> new AttemptOutcome.Failed(partly.asFailure(attempt.number()));
             case Admission.TooOld old -> new AttemptOutcome.Failed(old.asFailure(attempt.number()));
         };
     }

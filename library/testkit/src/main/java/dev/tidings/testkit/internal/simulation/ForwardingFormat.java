@@ -36,6 +36,11 @@ public abstract class ForwardingFormat implements MessageFormat {
     }
 
     @Override
+    public Encoded encodeShortForm(Message<?> message) {
+        return format.encodeShortForm(message);
+    }
+
+    @Override
     public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {
         return format.fields(incoming, paths);
     }

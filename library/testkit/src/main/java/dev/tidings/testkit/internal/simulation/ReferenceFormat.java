@@ -33,6 +33,11 @@ public final class ReferenceFormat implements MessageFormat {
         return encode(message);
     }
 
+    @Override
+    public Encoded encodeShortForm(Message<?> message) {
+        return encode(message);
+    }
+
     /** Each body stands for a CloudEvent, so none is bare. */
     @Override
     public Map<String, String> fields(IncomingMessage incoming, Set<String> paths) {

@@ -1,6 +1,9 @@
-package dev.tidings.operations.doctor;
+package dev.tidings.operations.doctor.report;
 
 import dev.tidings.internal.text.Escapes;
+import dev.tidings.operations.doctor.Diagnosis;
+import dev.tidings.operations.doctor.Finding;
+import dev.tidings.operations.doctor.Part;
 import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,8 +1,8 @@
 package dev.tidings.spring.internal.kafka;
 
 import dev.tidings.Subscription;
-import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spring.internal.properties.ListenerConcurrency;
 import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import java.util.Collection;
 import java.util.Map;
@@ -25,20 +25,8 @@ final class SpringKafkaDifferences {
 
     private SpringKafkaDifferences() {}
 
-    /** A subscription with {@code type-from} reads the records of other programs, so it has probably been a listener. */
     static void warnOfConcurrency(Collection<Subscription> subscriptions, SubscriptionSettings settings) {
-        for (var each : subscriptions)
-            if (QueueSubscription.from(each).bareRules().type() != null
-                    && each.concurrency() == Subscription.DEFAULT_CONCURRENCY
-                    && !settings.hasConcurrency(each.queue()))
-                log.warn(
-                        "the queue {} handles up to {} records at the same time, but a @KafkaListener handles one by default."
-                                + " Handlers that read and save the same row can lose updates. Set"
-                                + " tidings.subscriptions.\"{}\".concurrency to 1, or to {} if your handlers can run in parallel",
-                        each.queue(),
-                        each.concurrency(),
-                        each.queue(),
-                        each.concurrency());
+        ListenerConcurrency.warn(subscriptions, settings, "@KafkaListener", "records", log);
     }
 
     /** Tidings does not follow the serializer, because it may be meant for other topics, and keys in use would move. */

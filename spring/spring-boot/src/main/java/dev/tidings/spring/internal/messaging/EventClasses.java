@@ -13,6 +13,8 @@ import dev.tidings.spring.internal.properties.TidingsProperties.TopologyMode;
 import java.util.ArrayList;
 import java.util.EventObject;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -21,6 +23,7 @@ import org.springframework.boot.context.properties.source.UnboundElementsSourceF
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** The application's {@link EventClass} beans and {@code tidings.events}. */
@@ -38,6 +41,7 @@ public record EventClasses(List<EventClass<?>> all, MessageTypes types) {
         for (EventClass<?> bean : context.getBeansOfType(EventClass.class).values()) all.add(bean);
         for (var entry : properties.events()) all.add(entry.declaration(context.getClassLoader()));
         all.forEach(each -> refuseSource(each.type()));
+        if (omitsTypeHeaders(context.getEnvironment())) all.replaceAll(EventClasses::withoutTypeId);
         all.replaceAll(each -> withTypeId(each, new ApplicationMapper(context)));
         return new EventClasses(
                 List.copyOf(all), MessageTypes.declaring(all, context.getEnvironment()::resolveRequiredPlaceholders));
@@ -45,6 +49,25 @@ public record EventClasses(List<EventClass<?>> all, MessageTypes types) {
 
     boolean covers(Object event) {
         return all.stream().anyMatch(each -> each.type().isInstance(event));
+    }
+
+    /** A listener whose class is in another package refuses the header, unless it trusts that package. */
+    private static boolean omitsTypeHeaders(Environment environment) {
+        if (!"kafka".equalsIgnoreCase(environment.getProperty("tidings.broker.type"))) return false;
+        return Stream.of("spring.kafka.producer.properties", "spring.kafka.properties")
+                .map(key -> Binder.get(environment)
+                        .bind(key, Bindable.mapOf(String.class, String.class))
+                        .orElse(Map.of()))
+                .flatMap(properties -> Stream.ofNullable(properties.get("spring.json.add.type.headers")))
+                .findFirst()
+                .filter(value -> !Boolean.parseBoolean(value.strip()))
+                .isPresent();
+    }
+
+    private static EventClass<?> withoutTypeId(EventClass<?> declared) {
+        return declared.headers().containsKey(BinaryHeaders.TYPE_ID)
+                ? declared
+                : declared.header(BinaryHeaders.TYPE_ID, "");
     }
 
     private static EventClass<?> withTypeId(EventClass<?> declared, ApplicationMapper mapper) {

@@ -152,6 +152,12 @@ public record SubscriptionSettings(Map<String, String> values, boolean isSlice) 
                 return bool(key, value) ? subscription.alwaysBare() : subscription;
             }
         },
+        ONCE_PER_SUBJECT("once-per-subject") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                return bool(key, value) ? subscription.oncePerSubject() : subscription;
+            }
+        },
         ID_FROM("id-from") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {

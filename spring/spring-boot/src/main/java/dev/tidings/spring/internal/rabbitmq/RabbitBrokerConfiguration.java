@@ -1,10 +1,15 @@
 package dev.tidings.spring.internal.rabbitmq;
 
 import dev.tidings.spi.Broker;
+import dev.tidings.spring.internal.messaging.Declarations;
 import dev.tidings.spring.internal.messaging.EventClasses;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
+import dev.tidings.spring.internal.properties.ListenerConcurrency;
 import dev.tidings.spring.internal.properties.Starters;
+import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import dev.tidings.spring.internal.properties.TidingsProperties;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
@@ -27,5 +32,15 @@ public class RabbitBrokerConfiguration {
                     "Set it to postgres or kafka, or add the dependency com.rabbitmq:amqp-client."
                             + " dev.tidings:tidings-spring-boot-starter-rabbitmq brings it, and the adapter.");
         return RabbitSettings.broker(properties, events, context);
+    }
+
+    @Bean
+    SmartInitializingSingleton tidingsSpringAmqpDifferences(TidingsProperties properties, Declarations declarations) {
+        return () -> ListenerConcurrency.warn(
+                declarations.subscriptions(),
+                new SubscriptionSettings(properties.subscriptions()),
+                "@RabbitListener",
+                "messages",
+                LoggerFactory.getLogger(RabbitBrokerConfiguration.class));
     }
 }

@@ -1,10 +1,12 @@
 package dev.tidings.spring.internal.kafka;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.Subscribe;
 import dev.tidings.spring.TidingsAutoConfiguration;
+import dev.tidings.spring.internal.messaging.EventClasses;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -64,8 +66,34 @@ class SpringKafkaDifferencesTest {
         assertThat(log).doesNotContain(".concurrency", "kafka-key-type");
     }
 
+    @Test
+    void a_former_listener_of_spring_amqp_gets_the_same_warning(CapturedOutput log) {
+        start(FOREIGN, ID, "tidings.broker.type=rabbitmq");
+
+        assertThat(log).contains("@RabbitListener", "Set tidings.subscriptions.\"payment\".concurrency to 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spring.kafka.producer.properties.spring.json.add.type.headers=false, ''",
+        "spring.kafka.properties[spring.json.add.type.headers]=false, ''",
+        "tidings.events[0].headers=__TypeId__=, ''",
+        "spring.kafka.producer.properties.spring.json.add.type.headers=true, __TypeId__"
+    })
+    void the_type_header_can_be_turned_off(String setting, String headers) {
+        runner(setting).run(context -> {
+            var type =
+                    requireNonNull(context.getBean(EventClasses.class).types().named("order.changed"));
+            assertThat(String.join("", type.headers().keySet())).isEqualTo(headers);
+        });
+    }
+
     private static void start(String... properties) {
-        new ApplicationContextRunner()
+        runner(properties).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    private static ApplicationContextRunner runner(String... properties) {
+        return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(TidingsAutoConfiguration.class))
                 .withBean(Broker.class, () -> InMemoryBroker.create().connect())
                 .withBean(Payments.class)
@@ -76,7 +104,6 @@ class SpringKafkaDifferencesTest {
                         "tidings.events[0].name=order.changed",
                         "tidings.events[0].exchange=orders",
                         "tidings.events[0].other-exchanges=payment-orders")
-                .withPropertyValues(properties)
-                .run(context -> assertThat(context).hasNotFailed());
+                .withPropertyValues(properties);
     }
 }

@@ -1,0 +1,102 @@
+package dev.tidings.e2e.change;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.ConnectionFactory;
+import dev.tidings.Tidings;
+import dev.tidings.e2e.change.Bank.Paid;
+import dev.tidings.rabbitmq.RabbitBroker;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.PublishOutcome;
+import dev.tidings.spi.monitoring.TidingsListener;
+import dev.tidings.testkit.rabbit.RabbitNode;
+import dev.tidings.torture.proxy.Direction;
+import dev.tidings.torture.proxy.FaultProxy;
+import dev.tidings.torture.proxy.Protocol;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The connection of one of two instances stalls, and then delivers its bytes. A consumer without an inbox keeps each last event. */
+@Tag("rabbitmq")
+@Tag("faults")
+class LateCopyTest {
+
+    private static final List<String> ACCOUNTS =
+            IntStream.range(0, 12).mapToObj(number -> "account-" + number).toList();
+
+    @RegisterExtension
+    final Bank bank = new Bank(Transport.RABBITMQ);
+
+    private final Map<String, Integer> last = new ConcurrentHashMap<>();
+    private final AtomicInteger unconfirmed = new AtomicInteger();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_last_copy_of_a_subject_is_its_newest_event(boolean isSentByRelay) throws Exception {
+        var factory = new ConnectionFactory();
+        factory.setUri(RabbitNode.shared().uri());
+        try (var line = new FaultProxy("broker", RabbitNode.shared().port(), Protocol.AMQP);
+                var connection = factory.newConnection()) {
+            var channel = connection.createChannel();
+            var queue = channel.queueDeclare().getQueue();
+            channel.queueBind(queue, bank.name, "#");
+            channel.basicConsume(queue, true, (tag, message) -> note(message.getBody()), tag -> {});
+            var stalling = startThrough(line);
+            await().until(() -> bank.count("outbox_lane where expires_at > now()") == 64);
+            var other = bank.start();
+
+            line.freeze(Direction.TO_SERVER);
+            stalling.inTransaction(tx -> {
+                for (var account : ACCOUNTS)
+                    if (isSentByRelay) tx.schedule(Duration.ZERO, new Paid(account, 1));
+                    else tx.publish(new Paid(account, 1));
+            });
+            await().until(() -> unconfirmed.get() > 0);
+            for (var account : ACCOUNTS) other.inTransaction(tx -> tx.publish(new Paid(account, 2)));
+            await().until(() -> last.containsValue(2)
+                    || (isSentByRelay
+                            ? bank.count("outbox_lane where owner <> (select min(owner) from " + bank.name
+                                            + ".outbox_lane)")
+                                    > 0
+                            : unconfirmed.get() >= 3 * ACCOUNTS.size()));
+            line.thaw();
+
+            await().until(() -> bank.count("outbox") == 0);
+            await().ignoreExceptions().until(() -> stalling.publisher().publish(new Paid("end", 2)) != null);
+            await().until(() -> last.containsKey("end"));
+            await().untilAsserted(() -> assertThat(last).containsKeys(ACCOUNTS.toArray(String[]::new)));
+            assertThat(last.values()).containsOnly(2);
+            stalling.close();
+        }
+    }
+
+    private void note(byte[] body) {
+        var event = JsonMapper.shared().readValue(new String(body, UTF_8), Paid.class);
+        last.put(event.account(), event.number());
+    }
+
+    private Tidings startThrough(FaultProxy line) {
+        return bank.start(bank.builder()
+                .broker(RabbitBroker.builder(URI.create("amqp://guest:guest@127.0.0.1:" + line.port()))
+                        .confirmTimeout(Duration.ofMillis(500))
+                        .build())
+                .listener(new TidingsListener() {
+                    @Override
+                    public void published(OutgoingMessage message, PublishOutcome outcome, Duration took) {
+                        if (outcome instanceof PublishOutcome.Unknown) unconfirmed.incrementAndGet();
+                    }
+                }));
+    }
+}

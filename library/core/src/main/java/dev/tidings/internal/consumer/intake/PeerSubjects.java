@@ -1,0 +1,158 @@
+package dev.tidings.internal.consumer.intake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tidings.AttributeRules;
+import dev.tidings.EventClass;
+import dev.tidings.Message;
+import dev.tidings.Subject;
+import dev.tidings.Subscription;
+import dev.tidings.Trouble;
+import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.records.Marks;
+import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageType;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The subjects of the messages that programs without Tidings send to one queue. An ordered queue takes a missing subject
+ * from the data. A subject that is also the id is reported, because the inbox would skip its later messages. Thread-safe.
+ */
+public final class PeerSubjects {
+
+    static final PeerSubjects NONE = new PeerSubjects("", false, false);
+
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+    private static final String SCHEMA_OF_TIDINGS = "tidings:schema:";
+    private static final String ADVICE =
+            " So only the first message of each subject takes effect, and the later ones are"
+                    + " skipped as duplicates. Take the id from a value that is unique for each message. If each subject has only"
+                    + " one message of a type, add oncePerSubject() or the property once-per-subject.";
+
+    private final String queue;
+    private final boolean isOrdered;
+    private final boolean watchesIds;
+    private final AtomicBoolean hasMissedSubject = new AtomicBoolean();
+    private boolean hasOnePlace;
+
+    /** By type. One message with another id shows that an earlier match was chance. */
+    private final Map<String, Boolean> isIdSubject = new ConcurrentHashMap<>();
+
+    private PeerSubjects(String queue, boolean isOrdered, boolean watchesIds) {
+        this.queue = queue;
+        this.isOrdered = isOrdered;
+        this.watchesIds = watchesIds;
+    }
+
+    public static PeerSubjects of(QueueSubscription subscription) {
+        var rules = subscription.bareRules();
+        var subjects = new PeerSubjects(
+                subscription.queue(),
+                subscription.isOrdered(),
+                subscription.isOnce()
+                        && !subscription.isBroadcast()
+                        && !subscription.isOwn()
+                        && !rules.isOncePerSubject());
+        subjects.hasOnePlace =
+                subjects.watchesIds && rules.id() != null && rules.id().equals(rules.subject());
+        subjects.troubles().forEach(subjects::warn);
+        return subjects;
+    }
+
+    /** Returns whether the message may get its subject from its data. */
+    boolean mayDerive(Message<?> message) {
+        return isOrdered && message.subject() == null && isOfPeer(message);
+    }
+
+    private static boolean isOfPeer(Message<?> message) {
+        var schema = message.dataschema();
+        return schema == null || !schema.getRawSchemeSpecificPart().startsWith(SCHEMA_OF_TIDINGS);
+    }
+
+    /** @param type null if the queue has no class for the message */
+    Message<?> completed(
+            Message<?> message, @Nullable MessageType type, IncomingMessage incoming, MessageFormat format) {
+        if (type == null || !isOfPeer(message)) return message;
+        var subject = message.subject() != null ? message.subject() : declaredIn(message, type, incoming, format);
+        if (watchesIds && !hasOnePlace && subject != null) compare(message, subject);
+        if (!mayDerive(message)) return message;
+        if (subject != null) return ForeignRecords.withSubject(message, fitting(subject));
+        if (type.declaresSubject() && !hasMissedSubject.getAndSet(true))
+            log.warn("message without a subject has no order, {} type={}; this is logged once", queue, type.name());
+        return message;
+    }
+
+    /** A message that does not fit its record must still hold up its subject, so its field is read alone. */
+    private static @Nullable String declaredIn(
+            Message<?> message, MessageType type, IncomingMessage incoming, MessageFormat format) {
+        if (!type.declaresSubject()) return null;
+        try {
+            if (type.javaClass().isInstance(message.data()))
+                return type.subjectOf(EventClass.Carrier.wrap(message.data()));
+            var paths = pathsOf(type, BinaryHeaders.areIn(incoming.properties()) ? "" : "data.");
+            return format.fields(incoming, paths).values().stream().findAny().orElse(null);
+        } catch (RuntimeException e) {
+            log.debug("subject not read, type={}: {}", type.name(), e.toString());
+            return null;
+        }
+    }
+
+    private static Set<String> pathsOf(MessageType type, String prefix) {
+        if (type.isEventClass()) return Set.of();
+        return Arrays.stream(type.javaClass().getRecordComponents())
+                .filter(each -> Marks.has(each, Subject.class))
+                .map(RecordComponent::getName)
+                .flatMap(name ->
+                        Stream.of(name, name.replaceAll("(\\p{Lu})", "_$1").toLowerCase(Locale.ROOT)))
+                .map(prefix::concat)
+                .collect(Collectors.toSet());
+    }
+
+    /** Tidings refuses to publish such a subject, but another program may send it. */
+    private static String fitting(String subject) {
+        return AttributeRules.isSubject(subject)
+                ? subject
+                : UUID.nameUUIDFromBytes(subject.getBytes(UTF_8)).toString();
+    }
+
+    private void compare(Message<?> message, String subject) {
+        if (!message.id().equals(subject)) isIdSubject.put(message.type(), false);
+        else if (isIdSubject.putIfAbsent(message.type(), true) == null)
+            troubles().forEach(this::warn);
+    }
+
+    private void warn(Trouble trouble) {
+        log.warn("{}, queue={}: {}", trouble.code(), queue, LogText.of(trouble.reason()));
+    }
+
+    public List<Trouble> troubles() {
+        if (hasOnePlace)
+            return List.of(TroubleKind.RISKY_SETUP.at(queue, 1, "The id and the subject have one place." + ADVICE));
+        var types = new TreeSet<String>();
+        isIdSubject.forEach((type, isSame) -> {
+            if (isSame) types.add(type);
+        });
+        return types.isEmpty()
+                ? List.of()
+                : List.of(TroubleKind.RISKY_SETUP.at(
+                        queue, 1, "The id of " + String.join(", ", types) + " is its subject." + ADVICE));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.tidings.operations.doctor;
+
+import dev.tidings.Trouble;
+import dev.tidings.internal.trouble.TroubleKind;
+import dev.tidings.operations.flow.UnroutedEvents;
+import dev.tidings.operations.queue.BrokerLosses;
+import dev.tidings.operations.text.Sentences;
+import dev.tidings.operations.text.Tool;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Check that the broker has lost no queue or exchange, and that no type has lost its last queue. */
+record VanishedParts(Tables tables) implements Check {
+
+    @Override
+    public String about() {
+        return "routes of " + tables.schema();
+    }
+
+    @Override
+    public List<Finding> look() throws SQLException {
+        var found = new ArrayList<Finding>();
+        for (var loss : new BrokerLosses(tables.service()).list()) found.add(lost(loss));
+        for (var type : new UnroutedEvents(tables.service()).list()) if (type.needsPerson()) found.add(unrouted(type));
+        return found;
+    }
+
+    private Finding lost(Trouble loss) {
+        return Finding.of(
+                        TroubleKind.TOPOLOGY_LOST,
+                        loss.name(),
+                        loss.name() + " of " + tables.schema(),
+                        loss.reason(),
+                        "Check that all subscribers have connected again. Find and repair the missing messages with "
+                                + Tool.COMMAND + " audit. Then run: " + Tool.COMMAND + " queues clear-lost --schema "
+                                + tables.schema())
+                .saying("About " + loss.name() + ": " + loss.reason() + ".");
+    }
+
+    private Finding unrouted(UnroutedEvents.Type type) {
+        var arguments = " " + type.name() + " --schema " + tables.schema();
+        return Finding.of(
+                        TroubleKind.EVENTS_UNROUTED,
+                        type.name(),
+                        about(),
+                        "events of " + type.name() + " that no queue took, although one did before: " + type.kept()
+                                + " kept, " + type.lost() + " lost",
+                        "Start the subscriber, so that it binds its queue. Then run: " + Tool.COMMAND + " unrouted send"
+                                + arguments + ". If the type needs no subscriber any more, run: " + Tool.COMMAND
+                                + " unrouted dismiss" + arguments + " --because TEXT")
+                .saying("No queue has taken " + Sentences.count(type.kept() + type.lost(), "event") + " of the type "
+                        + type.name() + ", although one did before.");
+    }
+}
