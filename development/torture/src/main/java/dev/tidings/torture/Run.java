@@ -99,6 +99,7 @@ public final class Run {
         var evidence = settle(ledger, striker);
         progress.end();
         var violations = new ArrayList<>(judge(ledger, evidence));
+        violations.addAll(world.violations());
         if (auditing != null)
             violations.addAll(auditing.end(
                     evidence, violations.isEmpty(), !bank.previous().isEmpty(), progress));

@@ -21,6 +21,8 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs of {@code ./tidings torture --rounds 1} on each transport. The load continues until each named fault has struck.
@@ -55,6 +57,20 @@ class TortureTest {
     @Tag("release-large")
     void this_holds_under_other_faults_on_rabbitmq() throws Exception {
         torture(Transport.RABBITMQ, 1, "kill-database,pause-producer,reset,unbind,failing-projection");
+    }
+
+    @ParameterizedTest
+    @Tag("rabbitmq")
+    @Tag("release-large")
+    @CsvSource({
+        "RABBITMQ, empty-broker",
+        "RABBITMQ, stall-producers",
+        "POSTGRES, 'empty-broker,stall-producers'",
+        "KAFKA, stall-producers"
+    })
+    void a_plain_consumer_misses_nothing_and_keeps_the_newest_events(Transport transport, String kinds)
+            throws Exception {
+        torture(transport, 1, kinds);
     }
 
     @Test

@@ -101,6 +101,30 @@ public final class Accounts {
         return pulse;
     }
 
+    /** Returns whether no message waits in a table. */
+    public boolean isIdle() throws SQLException {
+        var pulse = pulse();
+        return pulse.get(1) + pulse.get(2) + pulse.get(4) + pulse.get(5) == 0;
+    }
+
+    boolean hasSentAllTransfers() throws SQLException {
+        try (var connection = of(producers, Producer.ROLE)) {
+            return count(connection, "outbox where type = 'transfer.accepted'") == 0;
+        }
+    }
+
+    /** Returns the sequence of each account's newest transfer. */
+    Map<String, Long> lastSequences() throws SQLException {
+        var last = new HashMap<String, Long>();
+        try (var connection = of(producers, Producer.ROLE)) {
+            each(
+                    connection,
+                    "select account, max(sequence) from effect where hop = 'accepted' group by 1",
+                    row -> last.put(row.getString(1), row.getLong(2)));
+        }
+        return last;
+    }
+
     private static long count(Connection connection, String table) throws SQLException {
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery("select count(*) from " + table)) {

@@ -59,7 +59,8 @@ final class Application {
         var store = PostgresStore.of(database, service);
         builder.source("urn:tidings:torture:" + service)
                 .store(WorkerSettings.hasBug() ? new HiddenRecord(store) : store);
-        for (var queue : version.queues()) builder.subscribe(subscription(queue));
+        for (var queue : version.queues()) builder.subscribe(subscription(queue, true));
+        if (version.mailer() != null) builder.subscribe(subscription(version.mailer(), false));
         for (int number = 1; number <= version.saga(); number++) builder.saga(saga(number));
         var tidings = builder.build();
         try {
@@ -71,7 +72,7 @@ final class Application {
         }
     }
 
-    private Subscription subscription(Version.Queue queue) {
+    private Subscription subscription(Version.Queue queue, boolean books) {
         Subscription subscription = QueueSubscription.of(queue.name())
                 .namedIn(HANDLERS)
                 .concurrency(2)
@@ -82,7 +83,8 @@ final class Application {
         for (int type : queue.types())
             subscription = subscription.on(Event.TYPES.get(type), (message, tx) -> {
                 int number = message.data().number();
-                book(number, queue.name(), tx);
+                if (books) book(number, queue.name(), tx);
+                if (!books || !version.mailsApart(type)) insert("mail", number, queue.name(), tx);
                 if (number % FAILS_EVERY == 0 && failed.add(number)) throw new IllegalStateException("stumbled");
             });
         return subscription;
@@ -106,12 +108,16 @@ final class Application {
     }
 
     private Last book(int number, String handler, Transaction tx) throws SQLException {
+        insert("effect", number, handler, tx);
+        return new Last(number);
+    }
+
+    private void insert(String table, int number, String handler, Transaction tx) throws SQLException {
         try (var insert = tx.connection()
-                .prepareStatement("insert into " + service + ".effect (number, handler) values (?, ?)")) {
+                .prepareStatement("insert into " + service + "." + table + " (number, handler) values (?, ?)")) {
             insert.setInt(1, number);
             insert.setString(2, handler);
             insert.execute();
         }
-        return new Last(number);
     }
 }

@@ -16,6 +16,10 @@ enum Change {
     /** Without {@code formerly}. */
     RENAME_UNDECLARED,
     SPLIT,
+    /** The mail of one type gets a queue of its own. */
+    SPLIT_HANDLER,
+    /** The same, but that queue does not name the former one. */
+    SPLIT_HANDLER_UNDECLARED,
     MERGE,
     ADD_HANDLER,
     REMOVE_HANDLER,
@@ -53,6 +57,8 @@ enum Change {
                         .with(queue.named(name)
                                 .continuing(queue.name())
                                 .handling(queue.types().subList(0, 1))));
+            case SPLIT_HANDLER -> withMailer(old, any, name, List.of(any.name()));
+            case SPLIT_HANDLER_UNDECLARED -> withMailer(old, any, name, List.of());
             case MERGE ->
                 second.map(other -> old.without(any)
                         .without(other)
@@ -75,8 +81,16 @@ enum Change {
                                 old.with(new Queue(each.name(), each.types(), each.ordered(), true, each.formerly())));
             case ADD_SAGA_VERSION -> withSaga(old, old.saga() + 1);
             case WITHDRAW_SAGA_VERSION -> withSaga(old, old.saga() - 1);
-            case SCALE -> Optional.of(new Version(old.queues(), old.saga(), old.instances() == 1 ? 2 : 1));
+            case SCALE ->
+                Optional.of(new Version(old.queues(), old.saga(), old.instances() == 1 ? 2 : 1, old.mailer()));
         };
+    }
+
+    private static Optional<Version> withMailer(Version old, Queue whole, String name, List<String> formerly) {
+        if (old.mailer() != null) return Optional.empty();
+        var rest = old.without(whole).with(whole.named(name).continuing(whole.name()));
+        var mailer = new Queue(name + "m", whole.types().subList(0, 1), whole.ordered(), false, formerly);
+        return Optional.of(new Version(rest.queues(), old.saga(), old.instances(), mailer));
     }
 
     private static Queue withoutFirstType(Queue queue) {
@@ -86,7 +100,7 @@ enum Change {
     private static Optional<Version> withSaga(Version old, int saga) {
         return old.saga() == 0 || saga == 0
                 ? Optional.empty()
-                : Optional.of(new Version(old.queues(), saga, old.instances()));
+                : Optional.of(new Version(old.queues(), saga, old.instances(), old.mailer()));
     }
 
     static <T> List<T> shuffled(List<T> items, Random random) {

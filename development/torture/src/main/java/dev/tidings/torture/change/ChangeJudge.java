@@ -88,6 +88,20 @@ final class ChangeJudge {
                 .toList();
     }
 
+    /** Each event that is booked must have one mail. A mailer may outlast the handler, or be ahead of it. */
+    List<Violation> judgeMails(List<Integer> effects, List<Integer> mails) {
+        var mailed = new HashSet<Integer>();
+        var twice = mails.stream().filter(number -> !mailed.add(number)).toList();
+        var lost = effects.stream()
+                .filter(number ->
+                        Event.typeOf(number) < Event.PLAIN_TYPES && isOwed(number) && !mailed.contains(number))
+                .toList();
+        return Stream.of(found(Check.TWICE, twice), found(Check.LOST, lost))
+                .flatMap(Optional::stream)
+                .map(each -> new Violation(each.check(), "mails: " + each.what()))
+                .toList();
+    }
+
     private boolean isOwed(int number) {
         return number >= phaseFrom && number >= owedFrom.getOrDefault(Event.typeOf(number), Integer.MAX_VALUE);
     }
@@ -97,6 +111,9 @@ final class ChangeJudge {
         if (number > other || Event.accountOf(number) != Event.accountOf(other)) return false;
         int type = Event.typeOf(number);
         int otherType = Event.typeOf(other);
+        // The parts of a split handler are at different events, so a rollback merges two queues.
+        if (versions.stream().map(Version::mailer).distinct().count() > 1
+                && versions.getLast().mailer() == null) return false;
         if (!ordersAcrossTopics && Event.topicOf(type) != Event.topicOf(otherType)) return false;
 
         return versions.stream()

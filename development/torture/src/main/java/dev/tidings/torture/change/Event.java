@@ -39,6 +39,14 @@ public sealed interface Event {
     /** Starts a saga. */
     record Opened(int number) implements Event {}
 
+    static Record of(int number) {
+        try {
+            return (Record) TYPES.get(typeOf(number)).getConstructor(int.class).newInstance(number);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     static int typeOf(int number) {
         return number % TYPES.size();
     }

@@ -2,6 +2,8 @@ package dev.tidings.torture.change;
 
 import dev.tidings.Tidings;
 import dev.tidings.Trouble;
+import dev.tidings.operations.Service;
+import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.Broker;
 import dev.tidings.torture.change.Step.Rollout;
 import dev.tidings.torture.ledger.Violation;
@@ -37,6 +39,7 @@ final class History implements AutoCloseable {
     private final Tidings publisher;
     private final Operator operator;
     private final Load load;
+    private final Reminders reminders;
     private final Fleet fleet;
     private final ChangeJudge judge;
     private final Set<String> outcome = new TreeSet<>();
@@ -68,7 +71,10 @@ final class History implements AutoCloseable {
         judge = new ChangeJudge(broker.capabilities().contains(Broker.Capability.QUEUE_ORDER));
         publisher = Application.builder(name, broker)
                 .source("urn:tidings:torture:load")
+                .store(PostgresStore.of(pools.of(settings.database()), name + "_load")
+                        .migrate())
                 .build();
+        reminders = new Reminders(publisher, new Service("load", pools.of(settings.database()), name + "_load"));
         operator = new Operator(name, pools.of(settings.database()), broker);
         load = new Load(publisher);
         fleet = new Fleet(name, world.consumers());
@@ -124,10 +130,20 @@ final class History implements AutoCloseable {
             report.count("changes", step.change(), 1);
             report.count("rollouts", step.rollout(), 1);
             outcome.clear();
+            reminders.scheduleFor(current);
             deploy(step, next.get());
             settle();
+            remind();
             report.count("outcomes", outcome.isEmpty() ? "no remedy needed" : String.join(" and ", outcome), 1);
         }
+    }
+
+    private void remind() throws SQLException {
+        reminders.makeDue();
+        if (!comesTrue(() -> {
+            open = reminders.judge(operator.reminded());
+            return open.isEmpty() && reminders.areSent();
+        })) throw new ViolatedException();
     }
 
     private void deploy(Step step, Version next) throws IOException, SQLException {
@@ -248,7 +264,11 @@ final class History implements AutoCloseable {
             say("followed: " + trouble);
             outcome.add(trouble.code());
         }
-        open = new ArrayList<>(judge.judge(operator.effects(), until));
+        int finished = operator.finishByHand();
+        if (finished > 0) report.count("remedies", "partly handled, finished by hand", finished);
+        var effects = operator.effects();
+        open = new ArrayList<>(judge.judge(effects, until));
+        open.addAll(judge.judgeMails(effects, operator.mails()));
         if (!troubles.isEmpty()) open.add(new Violation(Check.REMEDY, "troubles stay: " + troubles));
         if (operator.awaitsMove()) open.add(new Violation(Check.LEFT_OVER, "a move has not ended"));
         if (open.stream().anyMatch(each -> each.check().isFinal())) throw new ViolatedException();
@@ -264,7 +284,9 @@ final class History implements AutoCloseable {
         var orphans = judge.orphansOf(command.group(2), current);
         if (orphans.isEmpty()) return false;
         if (!givesUp) return deploysAgain(each -> each.handles(orphans.getFirst()));
+        boolean isTold = operator.isToldOfScheduled(command.group(2));
         if (!operator.run(command.group(1), command.group(2))) return false;
+        if (isTold) reminders.giveUp(orphans);
         judge.giveUp(orphans);
         report.count("remedies", "queues " + command.group(1), 1);
         return true;

@@ -45,14 +45,10 @@ final class Load implements AutoCloseable {
         if (failure != null) return;
         try {
             var events = new ArrayList<Record>();
-            for (int number = next; number < next + count; number++)
-                events.add((Record) Event.TYPES
-                        .get(Event.typeOf(number))
-                        .getConstructor(int.class)
-                        .newInstance(number));
+            for (int number = next; number < next + count; number++) events.add(Event.of(number));
             publisher.publisher().publishAll(events);
             next += count;
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        } catch (RuntimeException e) {
             failure = e;
         }
     }

@@ -2,6 +2,7 @@ package dev.tidings.torture.change;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.access.QueueSession;
@@ -12,6 +13,8 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.Broker;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,14 @@ final class Operator {
             union all select concat_ws(' ', queue, former, type) from {schema}.service_link
             order by 1""";
 
+    private static final String PARTLY_HANDLED = """
+            select id, (convert_from(body, 'UTF8')::jsonb ->> 'number')::int from {schema}.unhandled
+             where state = 'DEAD' and reason = 'partly-handled'""";
+
+    private static final String BY_HAND = """
+            insert into {schema}.{table} (number, handler)
+            select ?, 'by hand' where not exists (select from {schema}.{table} where number = ?)""";
+
     private final Service service;
     private final QueueAdmin admin;
     private final Leftovers leftovers;
@@ -38,10 +49,40 @@ final class Operator {
         leftovers = new Leftovers(service, unused -> new QueueSession(broker.system(), List.of(admin), () -> {}));
         service.update(
                 "create table {schema}.effect (id serial, number int, handler text, at timestamptz default clock_timestamp())");
+        service.update("create table {schema}.mail (number int, handler text)");
     }
 
     List<Integer> effects() throws SQLException {
-        return service.query("select number from {schema}.effect order by id", row -> row.getInt(1));
+        return numbers("effect where number < " + Reminders.FIRST + " order by id");
+    }
+
+    List<Integer> reminded() throws SQLException {
+        return numbers("effect where number >= " + Reminders.FIRST);
+    }
+
+    List<Integer> mails() throws SQLException {
+        return numbers("mail");
+    }
+
+    private List<Integer> numbers(String rows) throws SQLException {
+        return service.query("select number from {schema}." + rows, row -> row.getInt(1));
+    }
+
+    /** Does the missing part of each partly handled event by hand, and discards it, as its dead letter says. */
+    int finishByHand() throws SQLException {
+        var letters = service.query(PARTLY_HANDLED, row -> Map.entry(row.getLong(1), row.getInt(2)));
+        for (var letter : letters) {
+            for (var table : List.of("effect", "mail"))
+                service.update(BY_HAND.replace("{table}", table), letter.getValue(), letter.getValue());
+            service.store().deadLetters().discard(UnhandledFilter.ALL.ids(Set.of(letter.getKey())), "done by hand");
+        }
+        return letters.size();
+    }
+
+    /** Returns whether {@code tidings queues VERB QUEUE} would tell of scheduled messages. */
+    boolean isToldOfScheduled(String queue) throws SQLException {
+        return leftovers.list().stream()
+                .anyMatch(each -> each.queue().equals(queue) && each.waiting().contains("Scheduled"));
     }
 
     /** Returns the effects and the stored messages, for a person who looks for the cause of a violation. */

@@ -30,7 +30,8 @@ record Step(Change change, Rollout rollout, boolean crashes) {
         var steps = new ArrayList<Step>();
         for (var change : Change.shuffled(List.of(Change.values()), random)) {
             var rollout = Rollout.values()[random.nextInt(7) % Rollout.values().length];
-            boolean moves = Set.of(Change.RENAME, Change.SPLIT, Change.MERGE).contains(change);
+            boolean moves = Set.of(Change.RENAME, Change.SPLIT, Change.SPLIT_HANDLER, Change.MERGE)
+                    .contains(change);
             steps.add(new Step(change, rollout, random.nextInt(moves ? 5 : 40) == 0));
         }
         return steps;

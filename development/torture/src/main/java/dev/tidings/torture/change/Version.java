@@ -3,13 +3,19 @@ package dev.tidings.torture.change;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A version of a service. At most one of its queues has a handler for a type.
+ * A version of a service. At most one of its queues has a handler for a type. A handler books its event and mails it.
  *
  * @param saga it has the versions of the saga up to this one; 0 for none
+ * @param mailer the queue that has taken over the mail of one type from its handler, if there is one
  */
-record Version(List<Queue> queues, int saga, int instances) {
+record Version(
+        List<Queue> queues,
+        int saga,
+        int instances,
+        @Nullable Queue mailer) {
 
     /** @param types indexes into {@link Event#TYPES} */
     record Queue(String name, List<Integer> types, boolean ordered, boolean batched, List<String> formerly) {
@@ -42,11 +48,12 @@ record Version(List<Queue> queues, int saga, int instances) {
                         new Queue(service + ".a", List.of(0, 1), true, false, List.of()),
                         new Queue(service + ".b", List.of(2, 3), false, false, List.of())),
                 hasSaga ? 1 : 0,
-                1);
+                1,
+                null);
     }
 
     Version with(Queue queue) {
-        return new Version(join(without(queue).queues, List.of(queue)), saga, instances);
+        return new Version(join(without(queue).queues, List.of(queue)), saga, instances, mailer);
     }
 
     Version without(Queue queue) {
@@ -55,11 +62,16 @@ record Version(List<Queue> queues, int saga, int instances) {
                         .filter(each -> !each.name().equals(queue.name()))
                         .toList(),
                 saga,
-                instances);
+                instances,
+                mailer);
     }
 
     Optional<Queue> queueOf(int type) {
         return queues.stream().filter(each -> each.types().contains(type)).findAny();
+    }
+
+    boolean mailsApart(int type) {
+        return mailer != null && mailer.types().contains(type);
     }
 
     boolean handles(int type) {

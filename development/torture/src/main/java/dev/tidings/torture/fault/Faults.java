@@ -97,7 +97,9 @@ public final class Faults {
             new LongFreeze(Side.PRODUCER, true),
             new LongFreeze(Side.PRODUCER, false),
             new LongFreeze(Side.CONSUMER, false),
-            new AddPartition());
+            new AddPartition(),
+            new EmptyBroker(),
+            new StalledProducer());
 
     private Faults() {}
 

@@ -10,13 +10,14 @@ import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
 /** The broker nodes, with the actions of an operator. Thread-safe. */
-public final class Brokers implements QueueServer, Bindings {
+public final class Brokers implements QueueServer, Bindings, Erasable {
 
     private final RabbitCluster cluster;
 
@@ -50,6 +51,43 @@ public final class Brokers implements QueueServer, Bindings {
     @Override
     public Witness witness(BoundQueue queue) throws IOException {
         return AmqpWitness.of(uri(), queue);
+    }
+
+    @Override
+    public Tap tap(BoundQueue queue) {
+        return new Tap() {
+            @Override
+            public void declare() throws IOException, TimeoutException {
+                perform(channel -> {
+                    channel.exchangeDeclare(queue.exchange(), "topic", true);
+                    channel.queueDeclare(QUEUE, true, false, false, Map.of());
+                    channel.queueBind(QUEUE, queue.exchange(), queue.routingKey());
+                });
+            }
+
+            @Override
+            public List<byte[]> read() throws IOException, TimeoutException {
+                var bodies = new ArrayList<byte[]>();
+                perform(channel -> {
+                    for (var next = channel.basicGet(QUEUE, true); next != null; next = channel.basicGet(QUEUE, true))
+                        bodies.add(next.getBody());
+                });
+                return bodies;
+            }
+
+            @Override
+            public void close() {
+                nodes().getFirst().ctl("delete_queue", QUEUE);
+            }
+        };
+    }
+
+    @Override
+    public void erase() {
+        var node = nodes().getFirst();
+        node.ctl("delete_vhost", "/");
+        node.ctl("add_vhost", "/");
+        node.ctl("set_permissions", "-p", "/", "guest", ".*", ".*", ".*");
     }
 
     @Override

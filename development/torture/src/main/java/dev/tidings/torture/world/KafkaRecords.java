@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +33,19 @@ record KafkaRecords(String servers) {
                         .map(each -> ByteBuffer.wrap(each.value()))
                         .distinct()
                         .count();
+    }
+
+    /** Returns all bodies. If a key has moved, those of its former partition come first. */
+    List<byte[]> bodiesIn(String topic) {
+        var all = last(topic, Integer.MAX_VALUE);
+        var newest = new HashMap<List<Object>, Long>();
+        for (var each : all) newest.merge(lineOf(each), each.timestamp(), Math::max);
+        all.sort(Comparator.comparing(each -> newest.getOrDefault(lineOf(each), 0L)));
+        return all.stream().map(ConsumerRecord::value).toList();
+    }
+
+    private static List<Object> lineOf(ConsumerRecord<byte[], byte[]> record) {
+        return List.of(record.partition(), ByteBuffer.wrap(record.key()));
     }
 
     /** Copies the last records of the queue's exchange to its own topic, and returns their number. */

@@ -119,6 +119,23 @@ public final class KafkaServers implements QueueServer {
         return () -> records.repeatedIn(queue.exchange());
     }
 
+    /** The topic is the queue. Its last record of each key is what a compaction keeps. */
+    @Override
+    public Tap tap(BoundQueue queue) {
+        return new Tap() {
+            @Override
+            public void declare() {}
+
+            @Override
+            public List<byte[]> read() {
+                return records.bodiesIn(queue.exchange());
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
     private static boolean isGroup(String queue) {
         return !queue.endsWith(".dlq");
     }

@@ -11,12 +11,13 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** A PostgreSQL server that holds only the queues, with the actions of an operator in plain SQL. */
-public final class QueueDatabase implements QueueServer, Bindings {
+public final class QueueDatabase implements QueueServer, Bindings, Erasable {
 
     private static final String SCHEMA = PostgresBroker.DEFAULT_SCHEMA;
     private static final Duration LONGEST_SEARCH = Duration.ofSeconds(15);
@@ -48,6 +49,9 @@ public final class QueueDatabase implements QueueServer, Bindings {
     private static final String REFUSE_PUBLISHES = """
         create function refuse() returns trigger language plpgsql as $$ begin raise disk_full; end $$;
         create trigger refuse before insert on message execute function refuse()""";
+
+    private static final String TAPPED = "select m.body from queue q join message m on m.queue = q.id where q.name = '"
+            + Tap.QUEUE + "' order by m.id";
 
     private final DatabaseProcess process;
 
@@ -111,6 +115,42 @@ public final class QueueDatabase implements QueueServer, Bindings {
     public Witness witness(BoundQueue queue) throws SQLException {
         bind(new BoundQueue("witness", queue.exchange(), queue.routingKey()), true);
         return () -> count(REPEATED);
+    }
+
+    @Override
+    public Tap tap(BoundQueue queue) {
+        return new Tap() {
+            @Override
+            public void declare() throws SQLException {
+                bind(new BoundQueue(QUEUE, queue.exchange(), queue.routingKey()), true);
+            }
+
+            @Override
+            public List<byte[]> read() throws SQLException {
+                try (var connection = connect();
+                        var statement = connection.createStatement();
+                        var rows = statement.executeQuery(TAPPED)) {
+                    var bodies = new ArrayList<byte[]>();
+                    while (rows.next()) bodies.add(rows.getBytes(1));
+                    return bodies;
+                }
+            }
+
+            @Override
+            public void close() {
+                try {
+                    execute("select drop_queue('" + QUEUE + "')");
+                } catch (SQLException e) {
+                    throw new IllegalStateException("the tap stays", e);
+                }
+            }
+        };
+    }
+
+    @Override
+    public void erase() throws SQLException {
+        execute("drop schema " + SCHEMA + " cascade");
+        execute(PostgresBroker.script(SCHEMA));
     }
 
     /** @param right such as {@code insert on message} */

@@ -31,6 +31,9 @@ public sealed interface QueueServer extends AutoCloseable permits Brokers, Queue
     /** Returns a witness that sees each later message with the exchange and routing key of this queue. */
     Witness witness(BoundQueue queue) throws IOException, SQLException;
 
+    /** Returns a queue with the exchange and routing key of this one. It is not declared yet. */
+    Tap tap(BoundQueue queue);
+
     @Override
     void close();
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.testkit.rabbit.FreePort;
+import dev.tidings.torture.ledger.Violation;
 import dev.tidings.torture.process.DatabaseProcess;
 import dev.tidings.torture.process.KillableProcess;
 import dev.tidings.torture.proxy.FaultProxy;
@@ -13,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ public final class World implements AutoCloseable {
     private final List<WorkerProcess> producers = new ArrayList<>();
     private final List<WorkerProcess> consumers = new ArrayList<>();
     private final Traffic traffic = new Traffic();
+    private final List<Violation> violations = new CopyOnWriteArrayList<>();
     private @Nullable Population population;
 
     private World(WorldSettings settings, QueueServer queues, Databases databases) {
@@ -97,6 +100,15 @@ public final class World implements AutoCloseable {
         return requireNonNull(population, "call begin() first");
     }
 
+    /** Notes a violation that only a fault can see. */
+    public void found(Violation violation) {
+        violations.add(violation);
+    }
+
+    public List<Violation> violations() {
+        return List.copyOf(violations);
+    }
+
     public Traffic traffic() {
         return traffic;
     }
@@ -117,6 +129,7 @@ public final class World implements AutoCloseable {
     public void begin(Population population) throws IOException, SQLException, TimeoutException {
         end();
         this.population = population;
+        violations.clear();
         queues.prepare(population);
         population.prepare(databases);
         for (var settler : population.producers(settings)) producers.add(worker(settler, databases.producers()));

@@ -30,7 +30,11 @@ class ChangeTortureTest {
                 directory,
                 new Hosts(false),
                 plan("moved", ChangeTorture.PATIENCE, RENAME, split, merge),
-                plan("removed", ChangeTorture.PATIENCE, REMOVAL));
+                plan("removed", ChangeTorture.PATIENCE, REMOVAL),
+                plan(
+                        "parted",
+                        ChangeTorture.PATIENCE,
+                        new Step(Change.SPLIT_HANDLER_UNDECLARED, Rollout.ROLLBACK, false)));
 
         assertThat(report.violations()).isEmpty();
         assertThat(report.text()).contains("1 refused start", "1 binding-left");
