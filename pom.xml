@@ -102,7 +102,7 @@
 
     <!-- `./tidings test` selects a tier: see CONTRIBUTING.md. Maven alone runs the first, with RabbitMQ if -Prabbitmq is
          given. -Dtests.excluded=none runs all tests. -->
-    <tests.release>release-versions | release-previous | release-contracts | release-examples | release-browser | release-prometheus | release-planted | release-tools | release-large</tests.release>
+    <tests.release>release-versions | release-previous | release-contracts | release-examples | release-nodejs | release-browser | release-prometheus | release-planted | release-tools | release-large</tests.release>
     <tests.excluded>rabbitmq | faults | ${tests.release}</tests.excluded>
     <!-- No test lives long enough for the second compiler to pay, nor has a heap for several collectors. Verifying the
          classes would take a tenth of a test's start. -->

@@ -99,6 +99,12 @@
       </modules>
     </profile>
     <profile>
+      <id>nodejs</id>
+      <modules>
+        <module>beside-nodejs</module>
+      </modules>
+    </profile>
+    <profile>
       <id>check</id>
       <build>
         <plugins>

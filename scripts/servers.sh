@@ -91,6 +91,10 @@ provide_chromium() {
         { grep -qs '^ID=debian' /etc/os-release && install_packages chromium chromium-driver; }
 }
 
+provide_nodejs() {
+    { command -v node && command -v npm; } >/dev/null || install_packages nodejs npm
+}
+
 # Debian's Gradle is too old for the Kotlin example, so this takes conda-forge's. It runs on the JDK of the tests.
 provide_gradle() {
     local version=9.3.1 prefix

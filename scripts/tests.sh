@@ -6,6 +6,7 @@ readonly RELEASE_GROUPS='    versions     other versions of Spring Boot, Postgre
     previous     the tests of the last release for the public API, the starter and the tool, on the current jars
     contracts    variants of the contracts: through PgBouncer, with few rights, on the embedded broker
     examples     the projects in examples/, the programs of the manual, and the slow tests of the shop
+    nodejs       the example beside Node.js
     browser      the console in Chromium, and behind nginx
     prometheus   metrics and alerts on Prometheus
     planted      planted defects, which the tests must find
@@ -29,8 +30,8 @@ Maven packages the modules, and then tests them side by side. It gets your optio
 Tests start private servers. If they are missing and this user may install packages, it installs Debian's
 rabbitmq-server and pgbouncer, on Debian 12 postgresql-15, and for later tiers or -Dtest Prometheus, nginx and Chromium,
 without starting them as system services. On a terminal, it asks before it uses sudo. The Kotlin example needs Gradle 9
-or newer on the PATH, or micromamba, which installs it into .tidings. If something is missing, the command says which
-tests it left out.
+or newer on the PATH, or micromamba, which installs it into .tidings. The group nodejs needs Node.js and npm. If
+something is missing, the command says which tests it left out.
 
   TIDINGS_RABBITMQ_HOME   use this RabbitMQ: a directory with sbin/rabbitmq-server. Put its Erlang on the PATH
   CI                      if set, a missing server is a failure
@@ -154,6 +155,7 @@ provide_servers() {
         leave_out Chromium "put chromium and chromedriver on the PATH" chromium
     ! tier_is release-examples || provide_gradle ||
         leave_out Gradle "put gradle (9 or newer) or micromamba on the PATH" gradle
+    ! tier_is release-nodejs || provide_nodejs || leave_out Node.js "put node and npm on the PATH" nodejs
     provide_rabbitmq || leave_out RabbitMQ "set TIDINGS_RABBITMQ_HOME or install Debian's rabbitmq-server" rabbitmq
     provide_postgresql_15 || leave_out "PostgreSQL 15" "install Debian's postgresql-15" pgbench
     provide_pgbouncer || leave_out PgBouncer "install Debian's pgbouncer"

@@ -45,6 +45,7 @@ class ExamplesTest {
     void the_other_maven_projects_pass_their_tests() throws Exception {
         var others = new ArrayList<>(mavenProjects());
         others.remove(SPRING);
+        others.remove(EXAMPLES.resolve("beside-nodejs"));
         test(others, "--projects=!" + SPRING.getFileName());
     }
 
@@ -67,7 +68,7 @@ class ExamplesTest {
                 "-Drabbitmq=" + RabbitNode.shared().uri());
     }
 
-    private static void test(List<Path> projects, String... options) throws Exception {
+    static void test(List<Path> projects, String... options) throws Exception {
         for (var project : projects) {
             sharePrograms(project.resolve("target"));
             Tools.emptied(project.resolve("target/surefire-reports"));
