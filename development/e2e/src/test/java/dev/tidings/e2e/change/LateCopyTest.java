@@ -53,9 +53,10 @@ class LateCopyTest {
             var queue = channel.queueDeclare().getQueue();
             channel.queueBind(queue, bank.name, "#");
             channel.basicConsume(queue, true, (tag, message) -> note(message.getBody()), tag -> {});
-            var stalling = startThrough(line);
+            var relaying = isSentByRelay ? startThrough(line) : bank.start();
             await().until(() -> bank.count("outbox_lane where expires_at > now()") == 64);
-            var other = bank.start();
+            var stalling = isSentByRelay ? relaying : startThrough(line);
+            var other = isSentByRelay ? bank.start() : relaying;
 
             line.freeze(Direction.TO_SERVER);
             stalling.inTransaction(tx -> {
