@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,22 @@ class LateCopyTest {
             await().untilAsserted(() -> assertThat(last).containsKeys(ACCOUNTS.toArray(String[]::new)));
             assertThat(last.values()).containsOnly(2);
             stalling.close();
+        }
+    }
+
+    @Test
+    void an_instance_that_stops_during_the_stall_leaves_its_reservations_for_the_late_copies() throws Exception {
+        try (var line = new FaultProxy("broker", RabbitNode.shared().port(), Protocol.AMQP)) {
+            bank.start();
+            var stalling = startThrough(line);
+            await().until(() -> bank.count("outbox_lane where expires_at > now()") == 64);
+            line.freeze(Direction.TO_SERVER);
+            stalling.inTransaction(tx -> tx.publish(new Paid("ada", 1)));
+
+            stalling.close();
+
+            assertThat(bank.count("outbox where reserved_until > created_at + interval '30 seconds'"))
+                    .isOne();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.RelaySettings;
 import dev.tidings.spi.PublishOutcome;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -117,6 +118,25 @@ class ActiveRelayTest {
 
         assertThat(stage.called("Lanes.release")).isNotEmpty();
         assertThat(relays.by("two")).isZero();
+    }
+
+    @Test
+    void a_row_without_a_confirm_leaves_as_soon_as_an_alarm_of_the_broker_has_ended() {
+        var one = relays.start("one");
+        stage.passes(ofSeconds(1));
+        relays.answers(what -> {
+            one.block(true);
+            return new PublishOutcome.Unknown(ofSeconds(5));
+        });
+        one.instance().transacts(tx -> tx.schedule(Duration.ZERO, new Stage.BellPressed("door", 1)));
+        stage.passes(ofSeconds(2));
+        assertThat(relays.sent()).hasSize(1);
+
+        relays.answers(what -> null);
+        one.block(false);
+        stage.passes(ofSeconds(3));
+
+        assertThat(relays.pending()).isZero();
     }
 
     private List<String> publishers() {

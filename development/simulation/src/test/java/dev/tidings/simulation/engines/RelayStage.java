@@ -2,6 +2,7 @@ package dev.tidings.simulation.engines;
 
 import static java.time.Duration.ofMillis;
 
+import dev.tidings.BrokerStatus;
 import dev.tidings.EventType;
 import dev.tidings.MessageProperties;
 import dev.tidings.RelaySettings;
@@ -121,6 +122,7 @@ final class RelayStage {
         private final String name;
         private final Instance instance;
         private boolean cutOff;
+        private boolean isBlocked;
 
         private Sender(String name, RelaySettings relay) {
             super(stage.broker().connect());
@@ -153,9 +155,18 @@ final class RelayStage {
             this.cutOff = cutOff;
         }
 
+        void block(boolean isBlocked) {
+            this.isBlocked = isBlocked;
+        }
+
+        @Override
+        public BrokerStatus status() {
+            return isBlocked ? new BrokerStatus.Blocked("low on memory") : super.status();
+        }
+
         @Override
         public boolean takesMessages() {
-            return !cutOff && super.takesMessages();
+            return !cutOff && !isBlocked && super.takesMessages();
         }
 
         @Override

@@ -236,7 +236,7 @@ class SenderTest {
     }
 
     @Test
-    void a_closing_instance_releases_the_rows_that_get_no_confirm() {
+    void a_closing_instance_leaves_a_row_without_a_confirm_to_others_when_its_copy_can_no_longer_arrive() {
         start("active");
         var closing = start("closing");
         relays.answersTake(ofSeconds(50));
@@ -244,7 +244,9 @@ class SenderTest {
         commits(closing, FIRST);
         closing.close();
         stage.until(() -> !closing.isAlive());
-        stage.passes(ofMillis(10));
+        stage.passes(ofSeconds(25));
+        assertThat(relays.sent()).hasSize(1);
+        stage.passes(ofSeconds(10));
 
         assertThat(relays.sent()).map(Sent::instance).containsExactly("closing", "active");
     }

@@ -2,6 +2,7 @@ package dev.tidings.internal.outbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.BrokerStatus;
 import dev.tidings.RelaySettings;
 import dev.tidings.internal.route.RouteWatch;
 import dev.tidings.spi.Broker;
@@ -113,6 +114,11 @@ final class ClaimedRows {
         return left.size() < all;
     }
 
+    /** Returns whether a copy of one of its rows may still be on the way to the broker. */
+    boolean isUnderWay() {
+        return burst.isUnderWay();
+    }
+
     /** Ends the batch. Returns whether it had rows that were neither removed nor held: they are read again. */
     boolean end() {
         for (var key : left) {
@@ -164,17 +170,20 @@ final class ClaimedRows {
 
     private List<OutboxRecord.Key> hold() throws SQLException {
         boolean connected = broker.takesMessages();
+        // An alarm ends for all instances at once, and the blocked bytes are then read first.
+        boolean isBlocked = broker.status() instanceof BrokerStatus.Blocked;
         var held = new ArrayList<OutboxRecord.Held>();
         var subjects = new HashSet<String>();
         var told = new HashSet<String>();
         for (var failure : burst.failed())
-            PublishRetry.after(failure.row(), failure.outcome(), connected, settings.replyPatience())
-                    .ifPresent(each -> {
-                        if (told.add(each.reason())) tell(failure, each);
-                        held.add(each);
-                        var subject = failure.row().pending().subject();
-                        if (subject != null) subjects.add(subject);
-                    });
+            if (!isBlocked || !(failure.outcome() instanceof PublishOutcome.Unknown))
+                PublishRetry.after(failure.row(), failure.outcome(), connected, settings.replyPatience())
+                        .ifPresent(each -> {
+                            if (told.add(each.reason())) tell(failure, each);
+                            held.add(each);
+                            var subject = failure.row().pending().subject();
+                            if (subject != null) subjects.add(subject);
+                        });
         for (var row : burst.behind())
             if (subjects.contains(requireNonNull(row.pending().subject()))) held.add(PublishRetry.behind(row));
         if (!behind.isEmpty()) holdBehind(behind, without(burst.done(), sent), held);

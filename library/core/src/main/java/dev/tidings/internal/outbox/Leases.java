@@ -132,6 +132,13 @@ final class Leases {
         pins.merge(lane, new Pin(now, now), (old, fresh) -> old.isRecent(now) ? new Pin(old.first(), now) : fresh);
     }
 
+    boolean isPinned() {
+        long now = environment.nanoTime();
+        return pins.entrySet().stream()
+                .anyMatch(each ->
+                        cursors.containsKey(each.getKey()) && each.getValue().holds(now));
+    }
+
     /** Extends the leases during a batch, if possible. Otherwise the batch ends with its leases. */
     void renewIfPossible() {
         try {

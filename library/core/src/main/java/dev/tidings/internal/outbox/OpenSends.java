@@ -17,12 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The messages that this instance means to send itself, from before their insert until their rows are deleted or released.
  * It decides what leaves next, and waits for nothing. Thread-safe.
  */
 final class OpenSends {
+
+    private static final Logger log = LoggerFactory.getLogger(Relay.class);
 
     /** The relay sends the messages of a larger transaction with less work. */
     private static final int MOST_AT_ONCE = 100;
@@ -252,12 +256,22 @@ final class OpenSends {
         if (last != null && last.row.firstTicket() == send.row.firstTicket()) lastOfLine.remove(send.line);
     }
 
-    /** @param givesUp whether all unconfirmed messages go to the relay */
+    /** @param givesUp whether this instance stops. A copy that may still arrive then keeps its reservation for a while */
     synchronized Settlement due(boolean givesUp) {
         long now = environment.nanoTime();
         var due = new Settlement(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), now);
         for (var send : List.copyOf(all)) {
             boolean isUncommitted = send.stage == Stage.IN_TRANSACTION;
+            if (givesUp && send.stage == Stage.SENT && OrderKey.realSubject(send.line) != null) {
+                leave(send);
+                forget(send);
+                due.extended().add(send);
+                continue;
+            }
+            if (send.stage == Stage.SENT && isStuck(send, now))
+                log.warn(
+                        "no confirm for a minute, {}; if this copy still arrives, it follows later messages of its subject",
+                        send.row.message());
             if (send.stage != Stage.CONFIRMED && (givesUp || isStuck(send, now))) leave(send);
             if (send.stage == Stage.CONFIRMED) due.confirmed().add(send);
             else if (send.stage == Stage.LEFT_TO_RELAY && isUncommitted) forget(send);

@@ -119,6 +119,10 @@ final class PublishBatch {
         return unrouted;
     }
 
+    boolean isUnderWay() {
+        return underWay > 0;
+    }
+
     List<Failure> failed() {
         return failed;
     }

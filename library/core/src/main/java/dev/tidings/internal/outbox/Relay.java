@@ -252,7 +252,9 @@ public final class Relay {
         @Override
         public void end(boolean interrupted) {
             if (!interrupted) drain();
-            leave();
+            if (leases.isPinned())
+                log.warn("messages are unconfirmed, owner={}; the lanes stay until their leases end", owner);
+            else leave();
         }
     }
 
@@ -300,6 +302,8 @@ public final class Relay {
             if (!settleUnlessGrowing()) return false;
             return claim(batch == null ? prepareBatch(lanes) : lanes);
         } catch (SQLException | InterruptedException | RuntimeException e) {
+            if (e instanceof InterruptedException && batch != null && batch.isUnderWay())
+                leases.lanes().forEach(leases::pin);
             endBatch(); // deletes nothing: the database may be another server now, on which the ids mean other rows
             throw e;
         } catch (Error e) { // the cursors may be wrong: the next owner of the lanes reads all rows again

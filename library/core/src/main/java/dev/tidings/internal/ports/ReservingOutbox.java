@@ -14,8 +14,11 @@ import java.util.Map;
  */
 public interface ReservingOutbox extends Outbox {
 
-    /** How long a reservation or an extension lasts, by the database's clock. */
+    /** How long a reservation lasts, by the database's clock. */
     Duration LASTS = Duration.ofSeconds(2);
+
+    /** How long an extension lasts. Its message has left without a confirm, and may arrive after its sender has died. */
+    Duration EXTENSION = Duration.ofSeconds(30);
 
     /**
      * Stores messages as {@link #add} does, and {@linkplain Reservation#grant grants} reservations before the commit

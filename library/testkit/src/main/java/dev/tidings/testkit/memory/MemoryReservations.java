@@ -124,7 +124,7 @@ final class MemoryReservations implements ReservingOutbox {
             for (var each : released) if (isOwn(each)) marks.put(each.key(), new Mark(each.ticket(), null));
             for (var each : extended)
                 if (isOwn(each) && found(each.key()).state() == State.RESERVED)
-                    marks.put(each.key(), new Mark(each.ticket(), database.now().plus(LASTS)));
+                    marks.put(each.key(), new Mark(each.ticket(), database.now().plus(EXTENSION)));
         } finally {
             database.unlock();
         }

@@ -157,7 +157,7 @@ public final class PostgresOutbox implements ReservingOutbox {
                 statement.setObject(3, longs(all, Reservation::ticket));
                 statement.setInt(4, confirmed.size());
                 statement.setInt(5, released.size());
-                statement.setLong(6, LASTS.toMillis());
+                statement.setLong(6, EXTENSION.toMillis());
                 return statement.execute();
             }
         });

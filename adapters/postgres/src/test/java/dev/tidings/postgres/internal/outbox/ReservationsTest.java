@@ -137,8 +137,8 @@ class ReservationsTest {
 
         assertThat(world.time("select reserved_until from {schema}.outbox where ticket = 3"))
                 .isBetween(
-                        before.plus(ReservingOutbox.LASTS),
-                        world.time("select now()").plus(ReservingOutbox.LASTS));
+                        before.plus(ReservingOutbox.EXTENSION),
+                        world.time("select now()").plus(ReservingOutbox.EXTENSION));
         assertThat(outbox().find(all.stream().map(Reservation::key).toList()))
                 .hasSize(3)
                 .containsEntry(all.get(1).key(), new Found(2, State.FREE))
