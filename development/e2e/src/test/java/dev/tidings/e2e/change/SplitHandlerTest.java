@@ -9,6 +9,7 @@ import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.Transaction;
 import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.e2e.Warnings;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
 import java.sql.SQLException;
@@ -144,6 +145,22 @@ class SplitHandlerTest {
                     .hasMessageContaining("give each part a queue with a new name");
 
             rollOut(mails.formerly(bank.queue("whole")));
+        }
+
+        @RegisterExtension
+        final Warnings warnings = new Warnings();
+
+        @Test
+        @Tag("faults")
+        void a_new_queue_beside_the_old_one_is_told_of_the_split_once() {
+            bank.start(whole).close();
+
+            bank.start(whole, mails).close();
+            bank.start(whole, mails);
+
+            assertThat(warnings.lines())
+                    .filteredOn(line -> line.contains("Split a handler"))
+                    .hasSize(1);
         }
 
         @Test

@@ -20,6 +20,7 @@ import dev.tidings.Tidings;
 import dev.tidings.Trouble;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.Applications;
+import dev.tidings.e2e.Warnings;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import dev.tidings.spi.Topology;
@@ -30,6 +31,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -60,6 +62,9 @@ class PeerMessagesTest {
 
     @RegisterExtension
     final Applications applications = new Applications();
+
+    @RegisterExtension
+    final Warnings warnings = new Warnings();
 
     private final List<Message<UserScored>> handled = new CopyOnWriteArrayList<>();
 
@@ -142,6 +147,62 @@ class PeerMessagesTest {
         send(SHORT_FORM.formatted("e2", "ada", 2));
         awaitPoints(2);
         assertThat(risksOf(tidings)).isEmpty();
+
+        send(SHORT_FORM.formatted("grace", "grace", 3));
+        awaitPoints(3);
+        assertThat(risksOf(tidings)).hasSize(1);
+    }
+
+    @Test
+    void a_type_that_only_a_later_version_knows_holds_up_its_subject() {
+        start(scores().ordered().concurrency(1));
+
+        send(SHORT_FORM.formatted("e1", "ada", 1).replace("user.scored", "user.banned"));
+        send(SHORT_FORM.formatted("e2", "ada", 2));
+        send(SHORT_FORM.formatted("e3", "grace", 3));
+
+        assertThat(awaitPoints(1)).containsExactly(3);
+    }
+
+    @EventType("user.scored")
+    record ById(@Subject UUID user, int points) {}
+
+    @Test
+    void an_unfit_message_holds_up_a_uuid_in_either_case() {
+        var points = new CopyOnWriteArrayList<Integer>();
+        start(Subscription.of("scores")
+                .ordered()
+                .concurrency(1)
+                .on(ById.class, (message, tx) -> points.add(message.data().points())));
+        var user = "0197ABCD-0000-7000-8000-00000000000A";
+
+        send(SHORT_FORM.formatted("e1", user, "1.5"));
+        send(SHORT_FORM.formatted("e2", user, 2));
+        send(SHORT_FORM.formatted("e3", UUID.randomUUID(), 3));
+
+        await().untilAsserted(() -> assertThat(points).containsExactly(3));
+    }
+
+    @Test
+    void an_unfit_message_whose_subject_cannot_be_read_is_logged() {
+        start(scores().ordered());
+
+        send(SHORT_FORM.formatted("e1", "ada", "1.5").replace("\"user\":", "\"name\":"));
+
+        await().untilAsserted(
+                        () -> assertThat(warnings.lines()).anyMatch(line -> line.contains("holds up no later one")));
+    }
+
+    @Test
+    void a_record_of_a_log_whose_key_is_not_its_subject_is_logged() {
+        start(scores().ordered());
+
+        send(
+                SHORT_FORM.formatted("e1", "ada", 1),
+                MessageProperties.none().headers(Map.of("tidings-position", "scores-0-0")));
+
+        awaitPoints(1);
+        assertThat(warnings.lines()).anyMatch(line -> line.contains("is not the subject in its data"));
     }
 
     @Test

@@ -175,6 +175,12 @@ public final class ChangeWatch implements Chore {
         // After a start without the database, instances of this release have no declaration either.
         exchanges.note(
                 differences.past(), hasStarted ? List.of() : differences.past().ofEarlierReleases());
+        differences
+                .newBesideStaying()
+                .forEach((queue, other) -> log.warn(
+                        "new queue {} gets the same messages as {}. If it takes over a part of that handler, old instances do this part too; see Split a handler in docs/guide/deploying.md",
+                        queue,
+                        other));
         var before = differences.past().transport();
         if (!before.isEmpty()
                 && !before.equals(own.declared().transport())

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +99,19 @@ final class Differences {
                 && past.links().familyOf(own).size() == 1
                 && pairs().noneMatch(other ->
                         other.own().equals(own) && !other.old().isOn(pair.old().queue()));
+    }
+
+    /** Returns the new queues that begin beside a running one with the same messages, each with that queue. */
+    Map<String, String> newBesideStaying() {
+        var found = new TreeMap<String, String>();
+        for (var own : declared.routes())
+            if (!past.queues().all().contains(own.queue())
+                    && declared.queueOf(own).saga() == null
+                    && links.relativesOf(own).size() == 1)
+                for (var other : declared.routes())
+                    if (!other.isOn(own.queue()) && other.overlaps(own) && !past.isNew(other))
+                        found.put(own.queue(), other.queue());
+        return found;
     }
 
     private boolean isNamed(Pair pair) {

@@ -94,7 +94,7 @@ public record MessageReader(
     }
 
     private Message<?> completed(Message<?> message, IncomingMessage incoming) {
-        return subjects.completed(message, handled.types().named(message.type()), incoming, format);
+        return subjects.completed(message, handled.types(), incoming, format);
     }
 
     /** A body that is too large is never parsed. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tidings.AttributeRules;
 import dev.tidings.EventClass;
 import dev.tidings.Message;
+import dev.tidings.RawData;
 import dev.tidings.Subject;
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
@@ -16,8 +17,8 @@ import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,9 +52,10 @@ public final class PeerSubjects {
     private final boolean isOrdered;
     private final boolean watchesIds;
     private final AtomicBoolean hasMissedSubject = new AtomicBoolean();
+    private final AtomicBoolean hasSeenOtherKey = new AtomicBoolean();
     private boolean hasOnePlace;
 
-    /** By type. One message with another id shows that an earlier match was chance. */
+    /** By type, for its last message. One with another id shows that an earlier match may have been chance. */
     private final Map<String, Boolean> isIdSubject = new ConcurrentHashMap<>();
 
     private PeerSubjects(String queue, boolean isOrdered, boolean watchesIds) {
@@ -87,41 +89,73 @@ public final class PeerSubjects {
         return schema == null || !schema.getRawSchemeSpecificPart().startsWith(SCHEMA_OF_TIDINGS);
     }
 
-    /** @param type null if the queue has no class for the message */
-    Message<?> completed(
-            Message<?> message, @Nullable MessageType type, IncomingMessage incoming, MessageFormat format) {
-        if (type == null || !isOfPeer(message)) return message;
-        var subject = message.subject() != null ? message.subject() : declaredIn(message, type, incoming, format);
-        if (watchesIds && !hasOnePlace && subject != null) compare(message, subject);
-        if (!mayDerive(message)) return message;
+    Message<?> completed(Message<?> message, MessageTypes types, IncomingMessage incoming, MessageFormat format) {
+        if (!isOfPeer(message) || !(isOrdered || watchesIds)) return message;
+        var type = types.named(message.type());
+        boolean isRead = type != null && type.javaClass().isInstance(message.data());
+        var declared = isRead ? subjectOf(message, type) : null;
+        if (isOrdered && declared != null && ForeignRecords.isOne(incoming)) compareKey(declared, message, incoming);
+        var subject = message.subject() != null ? message.subject() : declared;
+        if (watchesIds && !hasOnePlace && type != null && subject != null) compare(message, subject);
+        if (!mayDerive(message) || message.data() instanceof RawData) return message;
+        var candidates = (type == null ? types.all().stream() : Stream.of(type))
+                .filter(MessageType::declaresSubject)
+                .toList();
+        if (!isRead) subject = fieldOf(candidates, incoming, format);
         if (subject != null) return ForeignRecords.withSubject(message, fitting(subject));
-        if (type.declaresSubject() && !hasMissedSubject.getAndSet(true))
-            log.warn("message without a subject has no order, {} type={}; this is logged once", queue, type.name());
+        if (candidates.isEmpty()) return message;
+        if (!isRead) log.warn("unreadable message has no subject, so it holds up no later one, {} {}", queue, message);
+        else if (!hasMissedSubject.getAndSet(true))
+            log.warn(
+                    "message without a subject has no order, {} type={}; this is logged once",
+                    queue,
+                    LogText.of(message.type()));
         return message;
     }
 
-    /** A message that does not fit its record must still hold up its subject, so its field is read alone. */
-    private static @Nullable String declaredIn(
-            Message<?> message, MessageType type, IncomingMessage incoming, MessageFormat format) {
-        if (!type.declaresSubject()) return null;
+    private static @Nullable String subjectOf(Message<?> message, @Nullable MessageType type) {
         try {
-            if (type.javaClass().isInstance(message.data()))
-                return type.subjectOf(EventClass.Carrier.wrap(message.data()));
-            var paths = pathsOf(type, BinaryHeaders.areIn(incoming.properties()) ? "" : "data.");
-            return format.fields(incoming, paths).values().stream().findAny().orElse(null);
+            return type == null ? null : type.subjectOf(EventClass.Carrier.wrap(message.data()));
         } catch (RuntimeException e) {
-            log.debug("subject not read, type={}: {}", type.name(), e.toString());
+            log.debug("subject not read, {}: {}", message, e.toString());
             return null;
         }
     }
 
-    private static Set<String> pathsOf(MessageType type, String prefix) {
-        if (type.isEventClass()) return Set.of();
-        return Arrays.stream(type.javaClass().getRecordComponents())
-                .filter(each -> Marks.has(each, Subject.class))
-                .map(RecordComponent::getName)
-                .flatMap(name ->
-                        Stream.of(name, name.replaceAll("(\\p{Lu})", "_$1").toLowerCase(Locale.ROOT)))
+    /** Only the key decides the partition, and so the order in which records arrive. */
+    private void compareKey(String declared, Message<?> message, IncomingMessage incoming) {
+        if (!declared.equals(ForeignRecords.keyOf(incoming)) && !hasSeenOtherKey.getAndSet(true))
+            log.warn(
+                    "the key of a record is not the subject in its data, {} type={}; only records with one key stay in order. This is logged once",
+                    queue,
+                    LogText.of(message.type()));
+    }
+
+    /**
+     * A message that does not fit its record must still hold up its subject, so its field is read alone. A type that only
+     * another version knows probably has the field of one of the known types.
+     */
+    private static @Nullable String fieldOf(List<MessageType> types, IncomingMessage incoming, MessageFormat format) {
+        var prefix = BinaryHeaders.areIn(incoming.properties()) ? "" : "data.";
+        try {
+            for (var type : types)
+                for (var component : type.isEventClass()
+                        ? new RecordComponent[0]
+                        : type.javaClass().getRecordComponents()) {
+                    if (!Marks.has(component, Subject.class)) continue;
+                    for (var text :
+                            format.fields(incoming, pathsOf(component, prefix)).values())
+                        return component.getType() == UUID.class ? text.toLowerCase(Locale.ROOT) : text;
+                }
+        } catch (RuntimeException e) {
+            log.debug("subject not read: {}", e.toString());
+        }
+        return null;
+    }
+
+    private static Set<String> pathsOf(RecordComponent component, String prefix) {
+        var name = component.getName();
+        return Stream.of(name, name.replaceAll("(\\p{Lu})", "_$1").toLowerCase(Locale.ROOT))
                 .map(prefix::concat)
                 .collect(Collectors.toSet());
     }
@@ -134,8 +168,8 @@ public final class PeerSubjects {
     }
 
     private void compare(Message<?> message, String subject) {
-        if (!message.id().equals(subject)) isIdSubject.put(message.type(), false);
-        else if (isIdSubject.putIfAbsent(message.type(), true) == null)
+        boolean isSame = message.id().equals(subject);
+        if (!Boolean.TRUE.equals(isIdSubject.put(message.type(), isSame)) && isSame)
             troubles().forEach(this::warn);
     }
 
