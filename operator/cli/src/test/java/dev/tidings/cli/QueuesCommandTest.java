@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tidings.operations.Service;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresBroker;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -50,7 +51,7 @@ class QueuesCommandTest {
         execute("insert into tidings.service_binding values ('urn:a', 'tower', 'cracked', 'bells', 'split')");
         block("tower", "cracked");
         block("tower", "rung");
-        assertThat(operator.run("queues", "list").out()).containsPattern("tower +bindings +1 +0 +0 +0 +cracked");
+        assertThat(operator.run("queues", "list").out()).containsPattern("tower +bindings +1 +0 +0 +cracked");
         assertEnds("queues unbind tower", 3, "tidings queues unbind tower --discard --because TEXT");
         assertEnds("queues unbind tower --discard", 2, "needs a reason");
         assertEnds("queues unbind tower --type rung", 3, "no leftover binding of rung");
@@ -194,10 +195,18 @@ class QueuesCommandTest {
         execute(unsent);
 
         assertThat(own.run("queues", "list").out())
-                .containsPattern("tower +bindings +0 +0 +0 +1 ")
-                .contains("queues forget QUEUE");
+                .containsPattern("tower +bindings +0 +0 +0 +cracked +1")
+                .contains("queues forget QUEUE", "name the publisher's database in TIDINGS_DATABASE_URL_2");
         assertEnds("queues unbind tower", 3, "Scheduled or in an outbox: 2.");
         assertEnds("queues remove old", 3, "Scheduled or in an outbox: 4.");
+        var loss = "insert into tidings.service_topology values ('queue', 'a', 'postgresql', now(), now(), now())";
+        execute(loss);
+        try (var connection = DriverManager.getConnection(
+                        first, parts.database().user(), parts.database().password());
+                var statement = connection.createStatement()) {
+            statement.execute(loss);
+        }
+        assertEnds("queues clear-lost", 0, "Cleared reports: 2.");
         execute("delete from tidings.scheduled");
         operator = operator.with("TIDINGS_DATABASE_PASSWORD_2", "wrong");
         assertEnds("queues unbind tower", 3, "An unknown number may be scheduled");

@@ -14,8 +14,10 @@ create table outbox_route (
     kept         bigint not null default 0,
     kept_bytes   bigint not null default 0,
     lost         bigint not null default 0,
-    -- A person has said that the type needs no subscriber.
+    -- A person has said that the type needs no subscriber. That ends when a queue takes an event of the route again,
+    -- unless a queue was taking the type at that moment: a broadcast, or a subscriber of only some keys.
     is_dismissed boolean not null default false,
+    stays_dismissed boolean not null default false,
     primary key (type, exchange, routing_key)
 ) with (fillfactor = 50);
 
@@ -69,7 +71,7 @@ $$;
 
 -- Adds the news of an instance. Returns for each route whether its events must be kept if no queue takes them.
 --
--- A new route counts as reached if its type has ten others, and each has reached a queue. Its keys then probably
+-- A new route counts as reached if its type has ten others, and nine in ten have reached a queue. Its keys then probably
 -- contain an id, and the subscribers bind a pattern.
 create function outbox_routes_report(news jsonb)
     returns setof boolean
@@ -87,16 +89,17 @@ begin
                  as (type text, exchange text, routing_key text, has_reached boolean, is_reached boolean, missed bigint)
     loop
         route_key := outbox_route_key(n.type, n.exchange, n.routing_key);
-        insert into outbox_route (type, exchange, routing_key, reached_at, is_reached, is_dismissed)
+        insert into outbox_route (type, exchange, routing_key, reached_at, is_reached, is_dismissed, stays_dismissed)
         select n.type, n.exchange, route_key,
-               case when count(*) >= 10 and every(reached_at is not null) then max(reached_at) end,
-               n.is_reached, bool_or(is_dismissed) is true
+               case when count(*) >= 10 and count(reached_at) >= 0.9 * count(*) then max(reached_at) end,
+               n.is_reached, bool_or(is_dismissed) is true, bool_or(stays_dismissed) is true
           from outbox_route where type = n.type
             on conflict do nothing;
         update outbox_route r
-           set reached_at = case when route_key = '#' or not n.has_reached then r.reached_at
+           set reached_at = case when not n.has_reached then r.reached_at
                                  when n.is_reached then now() else coalesce(r.reached_at, now()) end,
                is_reached = n.is_reached, missed = r.missed + n.missed,
+               is_dismissed = r.is_dismissed and (r.stays_dismissed or not n.is_reached),
                missed_at = case when n.missed > 0 then now() else r.missed_at end
          where (r.type, r.exchange, r.routing_key) = (n.type, n.exchange, route_key)
         returning r.reached_at is not null and not r.is_dismissed into keeps;

@@ -111,6 +111,10 @@ class EmptyBrokerTest {
                 for (int number : ALL) tidings.inTransaction(tx -> tx.publish(new Paid("account-" + number, number)));
             }
 
+            boolean isHolding() {
+                return Objects.requireNonNull(Port.KNOWN_TOPOLOGY.in(broker)).isHolding();
+            }
+
             boolean hasSentAll() {
                 return Objects.equals(0, bank.countIn(name, "outbox"));
             }
@@ -134,7 +138,7 @@ class EmptyBrokerTest {
             loseAllData();
             quick.awaitQueue();
             till.line.thaw();
-            await().until(() -> till.broker.status().toString().contains("running subscribers") || till.hasSentAll());
+            await().until(() -> till.isHolding() || till.hasSentAll());
             slow.line.thaw();
 
             quick.awaitAll();
@@ -175,7 +179,7 @@ class EmptyBrokerTest {
             slow.line.thaw();
 
             await().until(() -> {
-                assertThat(till.broker.status().toString()).doesNotContain("running subscribers");
+                assertThat(till.isHolding()).isFalse();
                 return till.hasSentAll();
             });
             slow.awaitAll();

@@ -136,6 +136,24 @@ class UnroutedEventsTest {
         }
 
         @Test
+        void a_dismissal_ends_when_the_type_has_a_subscriber_again() throws Exception {
+            var instance = afterUnbinding(withoutRefunds(0));
+            instance.inTransaction(tx -> tx.publish(new Refunded("ada", 1)));
+            awaitKept(1);
+            unrouted.dismiss("bank.refunded", "ada", "refunds have ended");
+            instance.close();
+            var back = bank.start(bank.on("a", Paid.class, Refunded.class).ordered());
+            back.inTransaction(tx -> tx.publish(new Refunded("ada", 2)));
+            await().until(() -> bank.bookings().size() == 2);
+            back.close();
+
+            afterUnbinding(bank.start(bank.on("a", Paid.class).ordered()))
+                    .inTransaction(tx -> tx.publish(new Refunded("ada", 3)));
+
+            awaitKept(1);
+        }
+
+        @Test
         void the_log_names_the_setting_that_joins_two_databases() {
             var lines = new CopyOnWriteArrayList<String>();
             var appender = new AppenderBase<ILoggingEvent>() {

@@ -63,7 +63,7 @@ public final class TopologyWatch implements Chore {
 
     private static String markerOf(URI source) {
         var name = source.toASCIIString().replaceAll("[^\\w.:-]", "_");
-        return "tidings.marker."
+        return KnownTopology.MARKER_PREFIX
                 + (name.length() <= LONGEST_SOURCE ? name : UUID.nameUUIDFromBytes(name.getBytes(UTF_8)));
     }
 

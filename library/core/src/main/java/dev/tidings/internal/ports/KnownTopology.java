@@ -24,6 +24,8 @@ public final class KnownTopology {
 
     private static final Logger log = LoggerFactory.getLogger("dev.tidings.Tidings");
 
+    public static final String MARKER_PREFIX = "tidings.marker.";
+
     private static final String EMPTY = "the broker has lost its data";
 
     private final Environment environment;
@@ -49,7 +51,7 @@ public final class KnownTopology {
 
     public record Part(Kind kind, String name) {}
 
-    /** @param isOutage false at the start, when only the outbox waits */
+    /** @param isOutage false if only the outbox waits: at the start, and on a mere suspicion */
     private record Hold(long until, boolean isOutage, String reason) {}
 
     public KnownTopology(Environment environment) {
@@ -123,7 +125,7 @@ public final class KnownTopology {
 
     /** Notes an outage after which the adapter cannot look for the marker. Subscribers pause as long as it has lasted. */
     public synchronized void cannotTell(Duration outage) {
-        hold(outage.multipliedBy(2), true, "the broker may have lost its data");
+        hold(outage.multipliedBy(2), false, "the broker may have lost its data");
     }
 
     private void hold(Duration wanted, boolean isOutage, String cause) {

@@ -1,5 +1,6 @@
 package dev.tidings.internal.route;
 
+import dev.tidings.internal.ports.RouteRecords;
 import dev.tidings.internal.ports.RouteRecords.Address;
 import dev.tidings.internal.ports.RouteRecords.News;
 import java.time.Duration;
@@ -16,6 +17,7 @@ final class RouteState {
     private boolean hasReached;
     private boolean isReached;
     private boolean hasNews;
+    private boolean wasReachedLately; // since the last news
     private long missed;
     private @Nullable Long dropsUntil;
     private boolean isLogged;
@@ -28,14 +30,22 @@ final class RouteState {
     boolean reached() {
         if (isReachNoted) return false;
         synchronized (this) {
+            boolean isNew = !hasReached || !isMixed();
             isReachNoted = true;
             hasReached = true;
             isReached = true;
             hasNews = true;
+            wasReachedLately = true;
+            if (!isNew) return false;
             dropsUntil = null;
             isLogged = false;
         }
         return true;
+    }
+
+    /** Queues may take only some of the keys that this route stands for, so a change of its state is no urgent news. */
+    private boolean isMixed() {
+        return address.routingKey().equals(RouteRecords.OTHER_KEYS);
     }
 
     /** Lets the next event tell the store again, which a restore may have set back. */
@@ -62,7 +72,8 @@ final class RouteState {
     /** Returns null if there is nothing to tell, unless the caller needs an answer. */
     synchronized @Nullable News take(boolean isAsked) {
         if (!hasNews && !isAsked) return null;
-        var news = new News(address, hasReached, isReached, missed);
+        var news = new News(address, hasReached, isReached || (isMixed() && wasReachedLately), missed);
+        wasReachedLately = false;
         hasNews = false;
         missed = 0;
         return news;
@@ -74,7 +85,7 @@ final class RouteState {
     }
 
     synchronized void answered(boolean keeps, long now) {
-        dropsUntil = keeps || isReached ? null : now + ANSWER_LASTS;
+        dropsUntil = keeps || (isReached && !isMixed()) ? null : now + ANSWER_LASTS;
     }
 
     /** Returns true only once, until the next reach. */

@@ -26,13 +26,14 @@ class RouteWatchTest {
     private final List<List<RouteRecords.News>> reports = new ArrayList<>();
     private final List<RouteRecords.Unrouted> kept = new ArrayList<>();
     private boolean isDown;
+    private boolean isDismissed;
 
     private final RouteRecords records = new RouteRecords() {
         @Override
         public List<Boolean> report(List<News> news) throws SQLException {
             if (isDown) throw new SQLException("down", "08006");
             reports.add(news);
-            return news.stream().map(News::hasReached).toList();
+            return news.stream().map(each -> each.hasReached() && !isDismissed).toList();
         }
 
         @Override
@@ -97,5 +98,16 @@ class RouteWatchTest {
         routes.report(Set.of());
 
         assertThat(reports.getFirst()).hasSize(RouteRecords.MOST_KEYS + 1);
+    }
+
+    @Test
+    void many_keys_of_which_only_some_reach_a_queue_cost_no_statement_each() throws SQLException {
+        isDismissed = true;
+        for (int i = 0; i < 110; i++) publish("placed." + i, CONFIRMED);
+        reports.clear();
+
+        for (int i = 110; i < 1_000; i++) publish("placed." + i, i % 2 == 0 ? UNROUTABLE : CONFIRMED);
+
+        assertThat(reports).hasSize(1);
     }
 }

@@ -47,6 +47,21 @@ public record Databases(Map<String, String> environment, CommandLine command) {
         }
     }
 
+    public boolean areSeveral() {
+        return environment.keySet().stream().anyMatch(key -> key.matches(URL + "_\\d+") && variable(key) != null);
+    }
+
+    /** Runs the work on the services of all databases, unless the operator has chosen a schema. One that gives no answer is a failure. */
+    public int withAllServices(Store store, Store.ServicesWork work) {
+        if (!areSeveral() || store.hasChosenSchema()) return store.withAllServices(work);
+        return with(services -> {
+            var all = services.all();
+            int exitCode = work.on(all.values());
+            for (var each : all.outages()) exitCode = failed(each);
+            return exitCode;
+        });
+    }
+
     /** Prints a failure with its remedy, and returns the exit code. */
     public int failed(Outage outage) {
         command.getErr().println(Printable.of(outage.about() + ": " + outage.reason()));

@@ -83,6 +83,10 @@ public final class Store {
         boolean findsIn(Service service) throws SQLException;
     }
 
+    boolean hasChosenSchema() {
+        return schema != null;
+    }
+
     /** Returns a command to suggest, for the schema that the output is about. */
     public String command(String words) {
         return Tool.COMMAND + " " + (schema == null ? options(words) : words + " --schema " + schema);

@@ -1,8 +1,8 @@
 package dev.tidings.cli.queue;
 
 import dev.tidings.cli.access.Databases;
+import dev.tidings.cli.access.Store;
 import dev.tidings.operations.Service;
-import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.UnreachableException;
 import dev.tidings.operations.queue.Unsent;
 import dev.tidings.operations.services.Answers;
@@ -16,9 +16,12 @@ import picocli.CommandLine;
 /** The services of all databases that the variables name. */
 record AllPublishers(Map<String, String> variables, CommandLine command) {
 
+    int withAllServices(Store store, Store.ServicesWork work) {
+        return new Databases(variables, command).withAllServices(store, work);
+    }
+
     Unsent.Publishers beside(Service service) {
-        if (variables.keySet().stream().noneMatch(key -> key.matches(EnvironmentVariables.DATABASE_URL + "_\\d+")))
-            return Unsent.Publishers.beside(service);
+        if (!new Databases(variables, command).areSeveral()) return Unsent.Publishers.beside(service);
         return question -> {
             try (var services = new Databases(variables, command)
                     .addTo(Services.builder(Duration.ofMinutes(1)), List.of())

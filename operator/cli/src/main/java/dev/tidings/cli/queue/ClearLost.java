@@ -32,13 +32,16 @@ final class ClearLost implements Callable<Integer> {
     @Option(names = "--because", paramLabel = "TEXT", description = "Reason, kept with the record.")
     private String because = "";
 
-    ClearLost(Store store) {
+    private final AllPublishers databases;
+
+    ClearLost(Store store, AllPublishers databases) {
         this.store = store;
+        this.databases = databases;
     }
 
     @Override
     public Integer call() {
-        return store.withAllServices(this::clear);
+        return databases.withAllServices(store, this::clear);
     }
 
     private int clear(List<Service> services) throws SQLException {

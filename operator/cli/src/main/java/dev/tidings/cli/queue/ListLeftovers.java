@@ -62,7 +62,7 @@ final class ListLeftovers implements Callable<Integer> {
     }
 
     private void printTable(List<Leftover> leftovers) {
-        var table = new Table("QUEUE", "LEFT OVER", "STORED", "IN QUEUE", "IN .DLQ", "UNSENT", "TYPES");
+        var table = new Table("QUEUE", "LEFT OVER", "STORED", "IN QUEUE", "IN .DLQ", "TYPES", "UNSENT");
         for (var each : leftovers) {
             var broker = each.broker();
             table.row(
@@ -71,12 +71,17 @@ final class ListLeftovers implements Callable<Integer> {
                     String.valueOf(each.stored()),
                     broker.text(broker.waiting()),
                     broker.text(broker.deadLetters()),
+                    each.bindings().isEmpty() ? "-" : each.types(),
                     each.unsent().whyUnknown() == null
                             ? String.valueOf(each.unsent().count())
-                            : "unknown",
-                    each.bindings().isEmpty() ? "-" : each.types());
+                            : "unknown");
         }
         store.print(table);
+        leftovers.stream()
+                .map(each -> each.unsent().hint())
+                .filter(hint -> !hint.isEmpty())
+                .distinct()
+                .forEach(hint -> store.print(Printable.of(hint.strip())));
         store.print("When no rollback needs them: " + store.command("queues unbind QUEUE") + ", or "
                 + store.command("queues remove QUEUE"));
         if (leftovers.stream().anyMatch(Leftover::isWholeQueue))

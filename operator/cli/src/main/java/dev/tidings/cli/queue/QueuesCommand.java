@@ -32,7 +32,7 @@ public final class QueuesCommand {
                 .addSubcommand(new UnbindQueue(environment, publishers))
                 .addSubcommand(new RemoveQueue(environment, publishers))
                 .addSubcommand(new ForgetQueue(environment, publishers))
-                .addSubcommand(new ClearLost(new Store(environment)));
+                .addSubcommand(new ClearLost(new Store(environment), publishers));
     }
 
     static QueueAccess access(EnvironmentVariables environment, Store store) {

@@ -32,7 +32,7 @@ record VanishedParts(Tables tables) implements Check {
                         loss.name(),
                         loss.name() + " of " + tables.schema(),
                         loss.reason(),
-                        "Check that all subscribers have connected again. Find and repair the missing messages with "
+                        "Start all subscribers; if only an exchange was deleted, restart them, so that they bind their queues again. A minute later, find and repair the missing messages with "
                                 + Tool.COMMAND + " audit. Then run: " + Tool.COMMAND + " queues clear-lost --schema "
                                 + tables.schema())
                 .saying("About " + loss.name() + ": " + loss.reason() + ".");
@@ -47,7 +47,9 @@ record VanishedParts(Tables tables) implements Check {
                         "events of " + type.name() + " that no queue took, although one did before: " + type.kept()
                                 + " kept, " + type.lost() + " lost",
                         "Start the subscriber, so that it binds its queue. Then run: " + Tool.COMMAND + " unrouted send"
-                                + arguments + ". If the type needs no subscriber any more, run: " + Tool.COMMAND
+                                + arguments
+                                + ". If the type needs no subscriber any more, or has only a broadcast, run: "
+                                + Tool.COMMAND
                                 + " unrouted dismiss" + arguments + " --because TEXT")
                 .saying("No queue has taken " + Sentences.count(type.kept() + type.lost(), "event") + " of the type "
                         + type.name() + ", although one did before.");

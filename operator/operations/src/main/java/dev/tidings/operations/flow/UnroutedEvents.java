@@ -39,7 +39,12 @@ public record UnroutedEvents(Service service) {
 
     private static final String LOCK = "select pg_advisory_xact_lock(hashtext('tidings routes'), hashtext('{schema}'))";
     private static final String FORGET_LOST = "update {schema}.outbox_route set lost = 0 where type = ?";
-    private static final String DISMISS = "update {schema}.outbox_route set is_dismissed = ? where type = ?";
+    private static final String DISMISS = """
+        update {schema}.outbox_route r
+           set is_dismissed = ?,
+               stays_dismissed = (select max(reached_at) filter (where is_reached) >= coalesce(max(missed_at), '-infinity')
+                                    from {schema}.outbox_route where type = r.type) is true
+         where type = ?""";
 
     /**
      * @param routes the last few that reached no queue, each as its exchange and its key

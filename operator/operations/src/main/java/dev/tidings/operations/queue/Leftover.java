@@ -78,7 +78,8 @@ public record Leftover(
     /** Returns the sentences that report its removal. */
     public String afterRemoval() {
         return removed()
-                + (unsent.count() == 0 ? "" : " Unsent messages that no longer reach it: " + unsent.count() + ".");
+                + (unsent.count() == 0 ? "" : " Unsent messages that no longer reach it: " + unsent.count() + ".")
+                + unsent.hint();
     }
 
     private String removed() {

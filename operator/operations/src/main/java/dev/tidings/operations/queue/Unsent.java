@@ -14,13 +14,19 @@ import org.jspecify.annotations.Nullable;
  * The messages for a leftover that their publishers have not sent yet: scheduled ones, and rows of an outbox.
  *
  * @param whyUnknown null if each database has answered
+ * @param unseenTypes those that no service in these databases publishes
  */
-public record Unsent(long count, @Nullable String whyUnknown) {
+public record Unsent(long count, @Nullable String whyUnknown, List<String> unseenTypes) {
+
+    private static final String PUBLISHES = """
+        select from {schema}.service_publication where type = ? and is_observed""";
 
     private static final String MAY_READ = """
         select from pg_class c join pg_namespace n on n.oid = c.relnamespace
          where n.nspname = ? and c.relname in ('scheduled', 'outbox')
            and has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select')""";
+
+    private static final String MAY_READ_TYPES = MAY_READ.replace("'scheduled', 'outbox'", "'service_publication'");
 
     private static final String BY_ADDRESS = """
         select type, exchange, routing_key, count(*)
@@ -73,7 +79,33 @@ public record Unsent(long count, @Nullable String whyUnknown) {
         return new Unsent(
                 answers.values().stream().mapToLong(Long::longValue).sum(),
                 outage.map(each -> each.about() + ": " + each.reason() + ". " + each.remedy())
-                        .orElse(null));
+                        .orElse(null),
+                unseenTypes(publishers, ending));
+    }
+
+    private static List<String> unseenTypes(Publishers publishers, Ending ending) throws SQLException {
+        var unseen = new ArrayList<String>();
+        for (var type : ending.routes().stream()
+                .map(Route::type)
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList()) {
+            var answers = publishers.ask(service ->
+                    !service.query(MAY_READ_TYPES, row -> true, service.store().schema())
+                                    .isEmpty()
+                            ? (long) service.query(PUBLISHES, row -> true, type).size()
+                            : 0);
+            if (answers.values().stream().allMatch(count -> count == 0)) unseen.add(type);
+        }
+        return unseen;
+    }
+
+    /** Returns a sentence that begins with a space; nothing if each type has a publisher here. */
+    public String hint() {
+        return unseenTypes.isEmpty()
+                ? ""
+                : " No service here has published " + String.join(", ", unseenTypes)
+                        + ". To count its scheduled messages, name the publisher's database in TIDINGS_DATABASE_URL_2.";
     }
 
     private static long countIn(Service service, Ending ending) throws SQLException {

@@ -5,6 +5,7 @@ import dev.tidings.NotPublishedException;
 import dev.tidings.TidingsException;
 import dev.tidings.UnavailableException;
 import dev.tidings.deadletter.DeadLetterHeaders;
+import dev.tidings.internal.ports.KnownTopology;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
@@ -83,7 +84,10 @@ public record QueueMove(Database database, Schema schema, Broker target) {
                 bindings.add(new Topology.Binding(rows.getString(1), rows.getString(2), rows.getString(3)));
         }
         return new Topology(
-                names(connection, "select name from {schema}.exchange"),
+                names(
+                        connection,
+                        "select name from {schema}.exchange where not starts_with(name, '" + KnownTopology.MARKER_PREFIX
+                                + "')"),
                 names(connection, "select name from {schema}.queue"),
                 names(connection, "select name from {schema}.queue where is_ordered"),
                 bindings);

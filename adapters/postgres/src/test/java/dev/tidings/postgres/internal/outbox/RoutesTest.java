@@ -74,6 +74,20 @@ class RoutesTest {
     }
 
     @Test
+    void an_event_from_before_the_first_subscriber_does_not_end_the_keeping_of_new_keys() throws SQLException {
+        assertThat(miss("early")).isFalse();
+        for (int id = 0; id < 10; id++) reach("order-" + id);
+        assertThat(miss("order-10")).isTrue();
+    }
+
+    @Test
+    void the_keys_beyond_the_bound_have_a_past_of_their_own() throws SQLException {
+        for (int id = 0; id < 101; id++) assertThat(miss("early-" + id)).isFalse();
+        reach("order-1");
+        assertThat(miss("order-2")).isTrue();
+    }
+
+    @Test
     void a_copy_is_kept_once_and_an_event_beyond_the_bound_counts_as_lost() throws SQLException {
         reach("eu");
         keep("1");

@@ -1,10 +1,12 @@
 package dev.tidings.postgres.internal.queues;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.fixtures.World;
+import dev.tidings.spi.Topology;
 import dev.tidings.testkit.ForwardingBroker;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,30 @@ class QueueMoveTest {
                     .hasMessageContaining("still use the queues");
         } finally {
             world.execute("drop schema " + schema + " cascade");
+        }
+    }
+
+    @Test
+    void the_markers_of_the_services_stay_behind() throws Exception {
+        var schema = world.schema() + "_marked";
+        try (var source = PostgresBroker.builder(world.dataSource())
+                        .schema(schema)
+                        .build();
+                var target = PostgresBroker.builder(world.dataSource())
+                        .schema(schema + "_2")
+                        .build()) {
+            source.start();
+            source.declare(Topology.empty().exchange("orders").exchange("tidings.marker.urn:shop"))
+                    .toCompletableFuture()
+                    .join();
+            source.close();
+
+            PostgresBroker.move(world.dataSource(), schema, target);
+
+            assertThat(world.texts("select name from " + schema + "_2.exchange"))
+                    .containsExactly("orders");
+        } finally {
+            world.execute("drop schema " + schema + ", " + schema + "_2 cascade");
         }
     }
 }
