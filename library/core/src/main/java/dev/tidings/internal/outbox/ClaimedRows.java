@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.BrokerStatus;
 import dev.tidings.RelaySettings;
 import dev.tidings.internal.route.RouteWatch;
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.PublishOutcome;
@@ -114,9 +115,11 @@ final class ClaimedRows {
         return left.size() < all;
     }
 
-    /** Returns whether a copy of one of its rows may still be on the way to the broker. */
-    boolean isUnderWay() {
-        return burst.isUnderWay();
+    /** Keeps the lanes of the rows whose copies may still be on the way to the broker. */
+    void pinUnconfirmed() {
+        if (!burst.isUnderWay()) return;
+        for (var row : without(burst.done(), sent))
+            if (OrderKey.realSubject(row.pending().subject()) != null) leases.pin(row.lane());
     }
 
     /** Ends the batch. Returns whether it had rows that were neither removed nor held: they are read again. */

@@ -302,8 +302,7 @@ public final class Relay {
             if (!settleUnlessGrowing()) return false;
             return claim(batch == null ? prepareBatch(lanes) : lanes);
         } catch (SQLException | InterruptedException | RuntimeException e) {
-            if (e instanceof InterruptedException && batch != null && batch.isUnderWay())
-                leases.lanes().forEach(leases::pin);
+            if (e instanceof InterruptedException && batch != null) batch.pinUnconfirmed();
             endBatch(); // deletes nothing: the database may be another server now, on which the ids mean other rows
             throw e;
         } catch (Error e) { // the cursors may be wrong: the next owner of the lanes reads all rows again

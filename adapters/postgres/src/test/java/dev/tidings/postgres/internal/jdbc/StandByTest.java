@@ -67,7 +67,7 @@ class StandByTest {
                 .relay(SELDOM));
         await().until(() -> world.count("select count(*) from {schema}.outbox_relay") == 2);
         await("no connection listens").until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
-        last.inTransaction(tx -> tx.publish(new Moved("chair", 1)));
+        last.inTransaction(tx -> tx.publish(new Moved(null, 1))); // with a subject, it would wait for its late copy
         await().until(() -> !broker.published().isEmpty());
 
         active.close();
