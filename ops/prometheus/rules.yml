@@ -270,6 +270,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: the audit has found that {{ $labels.messaging_destination_name }} has lost messages"
           action: "Open the page Audit of the console, and repair the queue."
+      - alert: TidingsChangesLost
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="changes-lost"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} has got messages that their publisher has lost"
+          action: "Open the page Audit of the console. Correct the data by hand, and settle the messages."
       - alert: TidingsJobStalled
         expr: max by (job) (tidings_trouble{code="job-stalled"})
         for: 1m

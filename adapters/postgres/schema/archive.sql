@@ -43,6 +43,35 @@ create table archive_instance (
     PRIMARY KEY (instance)
 );
 
+-- The messages that a queue has got, and that their publisher has lost.
+create table archive_loss (
+    queue         text not null,
+    source        text not null,
+    -- The count of the last audit, without the settled ones.
+    messages      bigint not null default 0,
+    -- A person has settled those that came before this time.
+    settled_until timestamptz not null default '-infinity'::timestamptz,
+    PRIMARY KEY (queue, source)
+);
+
+-- The types that go to programs which no audit sees, as a person has said.
+create table archive_outside (
+    type text not null,
+    PRIMARY KEY (type)
+);
+
+-- The brokers and the databases on which instances with an archive have run.
+create table archive_place (
+    -- broker or database. A restore always gives a database another name here, and so does a restart.
+    kind    text not null,
+    -- Two brokers with different names differ. Equal names prove nothing without an equal address.
+    name    text not null,
+    address text not null,
+    since   timestamptz not null default now(),
+    seen_at timestamptz not null default now(),
+    PRIMARY KEY (kind, name, address)
+);
+
 -- The queues of these instances, for the audit and the repair.
 create table archive_queue (
     queue            text not null,
@@ -60,6 +89,7 @@ create table archive_queue (
     holds_saga_until timestamptz,
     -- The counts of the last audit, by publisher.
     missing          jsonb not null default '{}'::jsonb,
+    bound_since      timestamptz,
     PRIMARY KEY (queue)
 );
 
@@ -107,6 +137,43 @@ begin
             on conflict do nothing;
     end if;
     return null;
+end $$;
+
+-- A queue that continues the work of a removed binding must have got what that one should have got.
+create function archive_inherit()
+    returns trigger
+    language plpgsql
+    set search_path = tidings
+as $$
+begin
+    update service_binding b set expected = b.expected + old.expected
+     where (b.type, b.exchange, b.routing_key) = (old.type, old.exchange, old.routing_key) and not b.is_leaving
+       and exists (select from service_link l
+                    where (l.queue, l.former) in ((b.queue, old.queue), (old.queue, b.queue))
+                      and l.type in (old.type, 'part of ' || old.type));
+    return null;
+end $$;
+
+-- Follows archive_report, and stores where the instance runs. The broker is null while it is unknown.
+create function archive_locate(broker text, broker_address text, queues jsonb)
+    returns void
+    language plpgsql
+    set search_path = tidings set jit = off set lock_timeout = 5s
+as $$
+begin
+    perform pg_advisory_xact_lock(hashtext('tidings service'), hashtext(current_schema()));
+    delete from archive_place where seen_at < now() - interval '400 days';
+    insert into archive_place as p (kind, name, address)
+    select 'database', concat_ws('/', extract(epoch from pg_postmaster_start_time()), oid, 'archive_place'::regclass::oid), ''
+      from pg_database where datname = current_database()
+    union all
+    select 'broker', broker, broker_address where broker is not null
+        on conflict (kind, name, address) do update set seen_at = now();
+    update archive_queue a
+       set bound_since = case when not q.binds then 'infinity' when a.bound_since is null then '-infinity' else now() end
+      from jsonb_to_recordset(queues) q (queue text, binds boolean)
+     where a.queue = q.queue and q.binds is not null
+       and (a.bound_since is null or q.binds = (a.bound_since = 'infinity'));
 end $$;
 
 -- Keeps the archive on, and stores the state of an instance's queues. Returns whether all instances have stable ids.

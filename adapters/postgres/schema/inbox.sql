@@ -10,6 +10,7 @@ create table inbox (
     -- partition.
     time       timestamptz not null,
     handled_at timestamptz not null default clock_timestamp(),
+    run        text,
     PRIMARY KEY (consumer, source, id, "time")
 ) partition by RANGE ("time");
 

@@ -28,6 +28,8 @@ create table service_binding (
     PRIMARY KEY (source, queue, type, exchange, routing_key)
 );
 
+CREATE TRIGGER archive_inherit AFTER DELETE ON service_binding FOR EACH ROW WHEN (NOT isempty(old.expected)) EXECUTE FUNCTION archive_inherit();
+
 -- Notes on this service's queues: their added exchanges (ADR 41), and on Kafka their bindings and positions (ADR 42).
 create table service_broker_note (
     key   text not null,

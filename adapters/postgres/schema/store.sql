@@ -124,4 +124,4 @@ revoke all on function store_raise_sequences() from public;
 create function store_version()
     returns integer
     language sql immutable
-as $$select 30$$;
+as $$select 31$$;

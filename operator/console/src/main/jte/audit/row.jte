@@ -6,6 +6,7 @@
   <th scope="row">
     <a href="${view.link("flow/queue", "service", count.service(), "queue", count.queue())}">${count.queue()}</a>
     <span class="sub">${view.nameOf(count.service())}</span>
+    @if(count.lostCount() + count.differingCount() > 0)<span class="sub">@template.ui.badge(tone = Tone.ERROR, text = Formats.number(count.lostCount() + count.differingCount()) + " lost or changed by the publisher")</span>@endif
     @for(var doubt : count.remarks())<span class="sub">${doubt}</span>@endfor
   </th>
   @for(var column : Fate.Column.values())

@@ -55,7 +55,7 @@
       @elseif(found.isNowhere() && model.outages().isEmpty() && view.query("service").isEmpty())
         <strong>${Coverage.NOT_FAILED}</strong>
       @endif
-      ${Coverage.HANDLED}
+      ${coverage.aboutHandled()}
     `)
   @endif
   @if(!coverage.services().isEmpty())

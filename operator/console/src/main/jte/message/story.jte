@@ -8,6 +8,9 @@
   @template.message.search(view = view, text = model.id())
   <p class="muted">This page shows exact matches. <a id="find-all" href="${view.link("message/find", "text", model.id(), "list", true)}">List everything that contains this text</a>.</p>
   @template.ui.outages(view = view, outages = model.outages())
+  @if(model.archived().missing() > 0)
+    <div id="missing">@template.ui.notice(tone = Tone.ERROR, content = @`<strong>${Formats.plural(model.archived().missing(), "message")} of this story ${model.archived().missing() == 1 ? "is" : "are"} missing.</strong> <a href="audit">See the audit</a>, and repair the queue.`)</div>
+  @endif
   @if(!trace.letters().isEmpty() || !trace.streams().isEmpty())
     <ul class="story-named" id="named" aria-label="With this id">
       @for(var each : trace.letters())
@@ -38,9 +41,10 @@
   @elseif(trace.isCut())
     @template.ui.notice(tone = Tone.WARNING, content = @`<strong>This id has more than one page can show.</strong> You see a part, mostly the newest. Search for the id of one message to see its story.`)
   @endif
-  @if(trace.isEmpty() && model.outages().isEmpty())
+  @if(model.isEmpty() && model.outages().isEmpty())
     @template.ui.empty(title = "Nothing found for " + model.id(), icon = "search", content = @`
-      The text must match an id, a subject or a key exactly. The history lasts a week, and may lack the last second. A message that only waits in the broker's queue leaves no other trace.
+      The text must match an id, a subject or a key exactly. The history lasts a week, and may lack the last second. A message that only waits in the broker's queue leaves no other trace, unless its publisher keeps an archive.
+      @if(model.archived().isCut())<a href="${view.here("full", true)}" rel="nofollow">Search the archives in full</a>.@endif
     `)
   @endif
   @if(!timeline.messages().isEmpty())
@@ -49,6 +53,7 @@
       @template.ui.stat(label = "Took", value = timeline.hasEvents() ? SagaWords.length(timeline.took()) : "unknown", hint = "began " + Formats.relative(timeline.began(), view.now()))
       @template.ui.stat(label = "Failed attempts", value = timeline.hasEvents() ? Formats.number(timeline.failures()) : "unknown", tone = timeline.failures() == 0 ? Tone.NEUTRAL : Tone.WARNING, hint = "in the history")
       @template.ui.stat(label = "Still waiting", value = Formats.number(waiting.size()), tone = waiting.isEmpty() ? Tone.NEUTRAL : waiting.stream().anyMatch(each -> StoryWords.tone(each.fact()) == Tone.ERROR) ? Tone.ERROR : Tone.WARNING, hint = "in the databases")
+      @if(!model.archived().all().isEmpty())@template.ui.stat(label = "Missing", value = model.archived().missing() == 0 && model.archived().unknown() > 0 ? "unknown" : Formats.number(model.archived().missing()), tone = model.archived().missing() > 0 ? Tone.ERROR : model.archived().unknown() > 0 ? Tone.WARNING : Tone.NEUTRAL, hint = "by the archive")@endif
     </div>
   @endif
   @if(!waiting.isEmpty())
@@ -67,11 +72,12 @@
       `)
     `)
   @endif
+  @if(!model.archived().all().isEmpty())@template.message.deliveries(view = view, found = model.archived())@endif
   @if(!trace.sagas().isEmpty())
     @template.ui.card(title = trace.sagas().size() == 1 ? "Saga" : "Sagas", id = "sagas", content = @`
       @template.sagas.rows(view = view, label = "Sagas of this story", id = "saga", rows = model.sagas())
     `)
   @endif
-  @if(!timeline.messages().isEmpty())@template.message.timeline(view = view, timeline = timeline, sought = model.id())@endif
+  @if(!timeline.messages().isEmpty())@template.message.timeline(view = view, timeline = timeline, sought = model.id(), story = model)@endif
   @template.message.noHistory(view = view, services = trace.withoutHistory())
 `)

@@ -5,6 +5,7 @@
 @param View view
 @param Timeline timeline
 @param String sought
+@param StoryPage story = null
 !{var axis = TimeAxis.of(timeline);}
 @template.ui.card(title = "Timeline", id = "timeline", hint = "Each message follows its cause. Times count from " + Formats.exact(axis.began()) + ".", content = @`
   <ol class="story flush">
@@ -38,6 +39,13 @@
               @template.ui.icon(name = StoryWords.icon(event))
               <p><strong>${view.nameOf(event.service())}</strong> ${StoryWords.verb(event)} <span class="mono">${StoryWords.place(entry.place())}</span>@if(entry.detail() != null)<span class="sub toned">${SagaWords.cut(entry.detail(), 500)}</span>@endif</p>
               <time datetime="${entry.at().toString()}" title="${Formats.exact(entry.at())}">${axis.offset(entry.at())}</time>
+            </li>
+          @endfor
+          @for(var queue : story == null ? java.util.List.<String>of() : story.missingIn(message.id()))
+            <li class="${Tone.ERROR.css()}">
+              @template.ui.icon(name = "failed")
+              <p><strong>Missing</strong> in <span class="mono">${queue}</span></p>
+              <span class="story-now">now</span>
             </li>
           @endfor
           @for(var each : message.waiting())

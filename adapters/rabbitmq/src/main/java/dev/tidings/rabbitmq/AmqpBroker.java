@@ -7,6 +7,7 @@ import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.ports.KnownTopology;
 import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.internal.ports.ReaderTags;
+import dev.tidings.internal.ports.Routing;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.Environment;
@@ -31,6 +32,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,7 @@ final class AmqpBroker implements Broker {
     private final PublishingSide publishingSide;
     private final ConsumingSide consumingSide;
     private final QueueAdmin admin;
+    private final Routing routing;
     private volatile boolean closed;
 
     AmqpBroker(
@@ -71,10 +74,11 @@ final class AmqpBroker implements Broker {
                 this::publishingEnded,
                 environment);
         this.consumingSide = new ConsumingSide(topology);
-        this.publishing = new ConnectionSupervisor(
-                "publishing", connectors.apply("publishing"), publishingSide, conditions, environment);
+        var connector = connectors.apply("publishing");
+        this.publishing = new ConnectionSupervisor("publishing", connector, publishingSide, conditions, environment);
         this.consuming = new ConnectionSupervisor(
                 "consuming", connectors.apply("consuming"), consumingSide, conditions, environment);
+        this.routing = new Bindings(this::connection, connector.vhost(), topology, existing);
         this.admin = new RabbitQueueAdmin(
                 this::connection, topology, existing, List.of(publishingSide.topology(), consumingSide.topology));
     }
@@ -171,6 +175,7 @@ final class AmqpBroker implements Broker {
     @Override
     public <T> @Nullable T adapterPort(Class<T> port) {
         if (port == KnownTopology.class) return port.cast(known);
+        if (port == Routing.class) return port.cast(routing);
         if (port == ReaderTags.class) return port.cast(tags);
         return port == QueueAdmin.class ? port.cast(admin) : null;
     }
@@ -250,6 +255,31 @@ final class AmqpBroker implements Broker {
         @Override
         public void lost() {
             topology.forget();
+        }
+    }
+
+    /** AMQP tells neither an id of the cluster nor the bindings of a queue. */
+    private record Bindings(
+            Supplier<Optional<Connection>> connection, String vhost, TopologyMode mode, ExistingParts existing)
+            implements Routing {
+
+        /** Two clusters may have one name, and the nodes of one cluster may tell different names. */
+        @Override
+        public @Nullable Identity identity() {
+            return connection
+                    .get()
+                    .map(open -> new Identity(
+                            "rabbitmq " + vhost,
+                            open.getServerProperties().getOrDefault("cluster_name", "") + " "
+                                    + open.getAddress().getHostAddress() + ":" + open.getPort()))
+                    .orElse(null);
+        }
+
+        @Override
+        public boolean binds(String queue) {
+            return mode == TopologyMode.DECLARE
+                    && (!existing.queues().contains(queue)
+                            || existing.exchanges().isEmpty());
         }
     }
 }

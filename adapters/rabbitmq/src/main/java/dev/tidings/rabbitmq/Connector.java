@@ -94,6 +94,10 @@ final class Connector {
         if (last != null) new PlainSocket(last).cut();
     }
 
+    String vhost() {
+        return address.vhost();
+    }
+
     /** Returns host and port of the last attempt, without credentials. */
     String host() {
         return RabbitAddress.text(address.hosts().get(tried));

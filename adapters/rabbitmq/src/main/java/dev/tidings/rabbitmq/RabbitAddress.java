@@ -74,6 +74,10 @@ public final class RabbitAddress {
         return secure;
     }
 
+    String vhost() {
+        return vhost;
+    }
+
     AddressOptions options() {
         return options;
     }

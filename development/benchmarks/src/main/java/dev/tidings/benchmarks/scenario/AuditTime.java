@@ -24,6 +24,10 @@ public final class AuditTime implements Scenario {
         insert into reader.service_binding (source, queue, type, exchange, routing_key, recorded_at, expected)
         select 'urn:reader', 'audited', 'made', 'deposits', 'made', '-infinity', archived from tidings.archive_state;
         insert into reader.archive_queue values ('audited', 'INBOX', 'NONE', false, now());
+        update reader.archive_queue set bound_since = '-infinity';
+        insert into tidings.archive_place values ('broker', 'one', '');
+        insert into reader.archive_place values ('broker', 'one', '');
+        insert into reader.archive_state select singleton, retention, without_bodies, '{urn:reader}', archived, stable from tidings.archive_state;
         select reader.inbox_add_day(current_date + day) from generate_series(-7, 3) day""";
 
     /** Spreads the messages over six days. One in a thousand is missing. */

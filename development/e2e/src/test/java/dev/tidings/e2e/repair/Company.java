@@ -22,6 +22,7 @@ import dev.tidings.operations.audit.Repair;
 import dev.tidings.operations.services.Answers;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.postgres.PostgresStore;
+import dev.tidings.spi.Broker;
 import dev.tidings.testkit.Patience;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -49,6 +50,7 @@ final class Company implements AfterEachCallback {
 
     private final List<Office> offices = new ArrayList<>();
     private final HikariDataSource queues = pool(copyOf("template0"));
+    private final List<HikariDataSource> brokers = new ArrayList<>(List.of(queues));
 
     @EventType("order.placed")
     record Placed(@Subject String customer, int number) {}
@@ -105,8 +107,22 @@ final class Company implements AfterEachCallback {
 
     /** Creates only the database of a service. */
     Office found(String name) {
-        offices.add(new Office(name));
+        return found(name, queues, UnaryOperator.identity());
+    }
+
+    Office found(String name, HikariDataSource broker, UnaryOperator<Broker> wrapper) {
+        offices.add(new Office(name, broker, wrapper));
         return offices.getLast();
+    }
+
+    /** Returns the database for the queues of one more tenant. */
+    HikariDataSource newBroker() {
+        brokers.add(pool(copyOf("template0")));
+        return brokers.getLast();
+    }
+
+    void onBroker(String statement) {
+        new JdbcTemplate(queues).execute(statement);
     }
 
     /** Returns a subscription with an effect for each order. */
@@ -122,9 +138,13 @@ final class Company implements AfterEachCallback {
     }
 
     Answers<Service> services() {
+        return services(offices);
+    }
+
+    Answers<Service> services(List<Office> named) {
         return new Answers<>(
-                offices.stream()
-                        .map(each -> new Service(each.name, each.pool, "tidings"))
+                named.stream()
+                        .map(each -> new Service(each.toString(), each.pool, "tidings"))
                         .map(each -> new Answers.Answer<>(each, each))
                         .toList(),
                 List.of());
@@ -150,12 +170,20 @@ final class Company implements AfterEachCallback {
         return plan(queue, since).run("ada", "", count -> {});
     }
 
+    long repair(Office office) throws Exception {
+        return Repair.of(services(), office.toString(), office.name, null).run("ada", "", count -> {});
+    }
+
     Operator operator() {
         return new Operator(offices.stream().map(each -> urlOf(each.database)).toList());
     }
 
     void purge(String queue) {
-        new JdbcTemplate(queues)
+        purge(queues, queue);
+    }
+
+    private static void purge(HikariDataSource broker, String queue) {
+        new JdbcTemplate(broker)
                 .update(
                         "delete from tidings_broker.message where queue = (select id from tidings_broker.queue where name = ?)",
                         queue);
@@ -164,9 +192,10 @@ final class Company implements AfterEachCallback {
     /** Waits until no message is in an outbox, in a queue, or due in a store. */
     void awaitQuiet() {
         for (int hop = 0; hop < 3; hop++)
-            await().until(() -> new JdbcTemplate(queues)
-                            .queryForList("select 1 from tidings_broker.message")
-                            .isEmpty()
+            await().until(() -> offices.stream()
+                            .allMatch(each -> new JdbcTemplate(each.broker)
+                                    .queryForList("select 1 from tidings_broker.message")
+                                    .isEmpty())
                     && offices.stream()
                             .allMatch(each ->
                                     each.count("unhandled where state in ('RETRY', 'BEHIND')") + each.count("outbox")
@@ -179,21 +208,50 @@ final class Company implements AfterEachCallback {
             office.stop();
             office.pool.close();
         }
-        queues.close();
+        brokers.forEach(HikariDataSource::close);
     }
 
     /** One service. */
     final class Office {
 
         private final String name;
+        private final String label;
+        private final HikariDataSource broker;
+        private final UnaryOperator<Broker> wrapper;
+        private boolean isRunning;
         private String database = copyOf("migrated");
         private String backup = "migrated";
         private HikariDataSource pool = pool(database);
         private UnaryOperator<Tidings.Builder> code = UnaryOperator.identity();
         private @Nullable Tidings tidings;
 
-        private Office(String name) {
+        private Office(String name, HikariDataSource broker, UnaryOperator<Broker> wrapper) {
             this.name = name;
+            this.broker = broker;
+            this.wrapper = wrapper;
+            long namesakes =
+                    offices.stream().filter(each -> each.name.equals(name)).count();
+            this.label = namesakes == 0 ? name : name + (namesakes + 1);
+        }
+
+        /** Returns its name for the tool. */
+        @Override
+        public String toString() {
+            return label;
+        }
+
+        String url() {
+            return urlOf(database);
+        }
+
+        /** Empties the queues of this service. */
+        void purge() {
+            for (var queue : new JdbcTemplate(pool).queryForList("select queue from service_queue", String.class))
+                Company.purge(broker, requireNonNull(queue));
+        }
+
+        void startIfStopped() {
+            if (!isRunning) start();
         }
 
         void deploy(UnaryOperator<Tidings.Builder> version) {
@@ -205,13 +263,14 @@ final class Company implements AfterEachCallback {
         void start() {
             tidings = code.apply(builder()).build();
             tidings.start();
+            isRunning = true;
         }
 
         Tidings.Builder builder() {
             return Tidings.builder()
                     .source("urn:test:" + name)
                     .startTimeout(Patience.OF_CONTRACTS)
-                    .broker(PostgresBroker.of(queues))
+                    .broker(wrapper.apply(PostgresBroker.of(broker)))
                     .format(CloudEventsJson.format())
                     .store(PostgresStore.of(pool))
                     .types(Placed.class, Billed.class);
@@ -224,6 +283,7 @@ final class Company implements AfterEachCallback {
         /** On a busy machine, a stop may not wait for the end of its records. */
         void stop() {
             if (tidings != null) tidings.close();
+            isRunning = false;
             execute("delete from service_declaration; delete from outbox_relay");
         }
 

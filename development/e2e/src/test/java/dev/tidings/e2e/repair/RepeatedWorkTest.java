@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.Command;
 import dev.tidings.CommandType;
+import dev.tidings.EventType;
 import dev.tidings.Message;
 import dev.tidings.MessageHandler;
 import dev.tidings.PublishOptions;
@@ -25,6 +26,7 @@ import dev.tidings.saga.Saga;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,9 @@ class RepeatedWorkTest {
 
     @ReplyType("card.charged")
     record Charged() {}
+
+    @EventType("order.asked")
+    record Asked() {}
 
     private static void bill(Message<Placed> message, Transaction tx) {
         tx.publish(new Billed(message.data().customer(), message.data().number()));
@@ -281,6 +286,29 @@ class RepeatedWorkTest {
                 .project(Projection.named("again").on(Placed.class, (event, tx) -> tx.publish(event.data()))));
 
         books.awaitEachOnce(1);
+    }
+
+    @Test
+    void the_follow_up_of_an_old_message_starts_a_saga_whose_services_have_a_shorter_retention() {
+        var retention = Duration.ofDays(3);
+        var cards =
+                company.open("cards", builder -> builder.retention(retention).subscribe(charging()));
+        var orders =
+                company.open("orders", builder -> builder.retention(retention).saga(saga()));
+        company.open(
+                "intake", Subscription.of("intake").on(Asked.class, (message, tx) -> tx.publish(new Placed("c", 0))));
+        for (var each : List.of(cards, orders))
+            await().until(() -> each.count("saga_participation where step = 'forgotten-before'") == 1);
+        var then = Instant.now().minus(Duration.ofDays(5));
+        var id = new UUID(then.toEpochMilli() << 16 | 0x7000, Long.MIN_VALUE).toString();
+
+        shop.deploy(builder -> builder.archive(Company.WEEK).types(Asked.class));
+        shop.tidings()
+                .inTransaction(tx ->
+                        tx.publish(new Asked(), PublishOptions.none().id(id).time(then)));
+
+        books.awaitEachOnce(1);
+        cards.awaitEachOnce(2);
     }
 
     @Test

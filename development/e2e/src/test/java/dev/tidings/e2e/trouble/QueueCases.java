@@ -13,6 +13,7 @@ import static dev.tidings.internal.trouble.TroubleKind.RETRIES_STUCK;
 import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_BLOCKED;
 import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_LATE;
 import static java.util.Map.entry;
+import static org.awaitility.Awaitility.await;
 
 import dev.tidings.PublishOptions;
 import dev.tidings.deadletter.ReplayPace;
@@ -21,7 +22,9 @@ import dev.tidings.e2e.trouble.Case.Remedy;
 import dev.tidings.e2e.trouble.Mail.UserCreated;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.audit.Audit;
+import dev.tidings.operations.audit.AuditReport;
 import dev.tidings.operations.audit.Repair;
+import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.job.Job;
 import dev.tidings.operations.job.JobRunner;
 import dev.tidings.operations.job.Jobs;
@@ -51,6 +54,7 @@ final class QueueCases {
                 entry(BROKER_DEAD_LETTERS, QueueCases::malformedWithoutStore),
                 entry(JOB_STALLED, QueueCases::replayFailsAgain),
                 entry(TroubleKind.MESSAGES_MISSING, QueueCases::lostCommit),
+                entry(TroubleKind.CHANGES_LOST, QueueCases::restoredPublisher),
                 entry(RETRIES_STUCK, QueueCases::retryOfPausedQueue),
                 entry(SUBJECTS_BLOCKED, QueueCases::behindDeadLetter),
                 entry(SUBJECTS_LATE, QueueCases::behindRetry),
@@ -73,6 +77,15 @@ final class QueueCases {
             Repair.of(services, null, Mail.QUEUE, null).run("ada", "", count -> {});
             Audit.of(services, List.of(), null);
         };
+    }
+
+    private static Remedy restoredPublisher(Ward ward) throws Exception {
+        ward.start(builder -> builder.archive(Duration.ofDays(7)).subscribe(ward.mail.subscription()));
+        ward.publish(new UserCreated("ada"));
+        ward.change("delete from {schema}.archive where exists (select from {schema}.inbox)");
+        var services = new Answers<>(List.of(new Answers.Answer<>(ward.service(), ward.service())), List.of());
+        var report = await().until(() -> Audit.of(services, List.of(), null), AuditReport::hasLosses);
+        return () -> Settlements.settle(services, report, "ada", "entered again");
     }
 
     private static Remedy firstMalformedMessage(Ward ward) throws Exception {

@@ -1,14 +1,18 @@
 package dev.tidings.internal.archive;
 
+import dev.tidings.BrokerStatus;
 import dev.tidings.ConfigurationException;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.Chore;
 import dev.tidings.internal.ports.ArchiveRecords;
 import dev.tidings.internal.ports.ArchiveSettings;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.text.LogText;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,12 +72,22 @@ public final class ArchiveKeeper implements Chore {
 
     private void report() {
         if (settings == null) return;
-        boolean isStable = records.report(instance, source, settings, queues.now());
+        var states = queues.now();
+        boolean isStable = records.report(instance, source, settings, states);
+        locate(states);
         if (wasStable && !isStable)
             log.warn(
                     "an instance runs without the archive's setting, source={}; the messages that this service receives meanwhile cannot be repaired",
                     source);
         wasStable = isStable;
+    }
+
+    private void locate(List<ArchiveRecords.Queue> states) {
+        var routing = Port.ROUTING.in(queues.broker());
+        var binds = new HashMap<String, Boolean>();
+        if (routing != null) for (var each : states) binds.put(each.name(), routing.binds(each.name()));
+        boolean isConnected = queues.broker().status() instanceof BrokerStatus.Connected;
+        records.locate(routing != null && isConnected ? routing.identity() : null, binds);
     }
 
     @Override
@@ -96,6 +110,8 @@ public final class ArchiveKeeper implements Chore {
     /** The deliveries of this instance are back on the broker, so its last report must not hold up the others. */
     @Override
     public void end() {
-        if (settings != null) records.report(instance, source, settings, List.of());
+        if (settings == null) return;
+        records.report(instance, source, settings, List.of());
+        records.locate(null, Map.of());
     }
 }

@@ -1,6 +1,8 @@
 package dev.tidings.internal.inbox;
 
 import dev.tidings.Message;
+import dev.tidings.internal.ports.MarkingInbox;
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.ports.Split;
 import dev.tidings.spi.store.DeduplicationResult;
 import dev.tidings.spi.store.Inbox;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * An inbox in which a queue shares its entries with the queues whose work it continues (ADR 41). The consumer of a key
  * lists them, with spaces between them and the queue itself first. It takes no further statement. Thread-safe.
  */
-public final class LinkedInbox implements Inbox {
+public final class LinkedInbox implements MarkingInbox {
     private final Inbox inbox;
 
     /** By queue and type; only for queues with a link. */
@@ -113,8 +115,17 @@ public final class LinkedInbox implements Inbox {
 
     @Override
     public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
-        if (keys.stream().noneMatch(LinkedInbox::isLinked)) return inbox.add(transaction, keys);
-        return inbox.add(transaction, keys.stream().flatMap(LinkedInbox::keysOf).toList());
+        return addMarked(transaction, keys, Map.of());
+    }
+
+    @Override
+    public boolean addMarked(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            throws SQLException {
+        var all = keys.stream().noneMatch(LinkedInbox::isLinked)
+                ? keys
+                : keys.stream().flatMap(LinkedInbox::keysOf).toList();
+        var marking = marks.isEmpty() ? null : Port.MARKS.in(inbox);
+        return marking == null ? inbox.add(transaction, all) : marking.addMarked(transaction, all, marks);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,13 @@ public interface ArchiveRecords {
 
     /** Keeps the archive on. Returns whether all running instances have stable ids. */
     boolean report(String instance, URI source, ArchiveSettings settings, List<Queue> queues);
+
+    /**
+     * Stores where this instance runs. It follows a report.
+     *
+     * @param binds by queue, whether Tidings makes its bindings
+     */
+    void locate(Routing.@Nullable Identity broker, Map<String, Boolean> binds);
 
     /** Deletes some old messages, and returns their number. Empty if the archive is off and has none. */
     OptionalInt upkeep();

@@ -2,6 +2,7 @@ package dev.tidings.internal.ports;
 
 import dev.tidings.eventstore.Projections;
 import dev.tidings.spi.Broker;
+import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.Outbox;
 import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.SagaWaits;
@@ -42,6 +43,8 @@ public record Port<A, P>(Class<P> type, String without) {
     public static final Port<ServiceRecords, BrokerNotes> NOTES =
             new Port<>(BrokerNotes.class, "the memory of Kafka's bindings and of added exchanges");
     public static final Port<ServiceRecords, ArchiveRecords> ARCHIVE = new Port<>(ArchiveRecords.class, "the archive");
+    public static final Port<Inbox, MarkingInbox> MARKS =
+            new Port<>(MarkingInbox.class, "the comparison of a repair with the lost run");
     public static final Port<TroubleRecords, StoreInstances> INSTANCES =
             new Port<>(StoreInstances.class, "the report of two services on one queue");
     public static final Port<Outbox, ReservingOutbox> RESERVATIONS =
@@ -77,6 +80,7 @@ public record Port<A, P>(Class<P> type, String without) {
                         CHANGES.gapIn(records),
                         NOTES.gapIn(records),
                         ARCHIVE.gapIn(records),
+                        MARKS.gapIn(store.inbox()),
                         INSTANCES.gapIn(store.troubles()),
                         RESERVATIONS.gapIn(store.outbox().outbox()),
                         hasSagas ? SAGA_VERSIONS.gapIn(store.sagaWaits()) : Optional.<String>empty())

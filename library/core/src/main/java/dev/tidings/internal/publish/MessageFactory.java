@@ -1,5 +1,6 @@
 package dev.tidings.internal.publish;
 
+import dev.tidings.AttributeRules;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
 import dev.tidings.EventClass;
@@ -8,6 +9,7 @@ import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
+import dev.tidings.internal.run.RunMark;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
@@ -88,14 +90,28 @@ public final class MessageFactory {
                 .dataschema(type.dataschema())
                 .correlationId(correlation == null ? id : correlation.id())
                 .causationId(correlation == null ? null : correlation.causationId())
-                .extensions(extensions(options, traced))
+                .extensions(extensions(marked(options, data, type, stable), traced))
                 .build();
+        if (stable != null) stable.made(message, known != null && options.id() == null);
         return new Routed<>(
                 message,
                 type,
                 exchangeOf(type, options.exchange()),
                 keys.of(type, options.routingKey()),
                 known == null);
+    }
+
+    /** Adds a {@link RunMark} if the work may run again after a restore. */
+    private PublishOptions marked(PublishOptions options, Record data, MessageType type, @Nullable StableIds stable) {
+        if (!hasStableIds()
+                || type.kind() == MessageType.Kind.REPLY
+                || options.extensions().size() >= AttributeRules.MOST_EXTENSIONS) return options;
+        var cause = options.correlation() == null ? null : options.correlation().causationId();
+        var work = stable == null ? null : stable.work();
+        if (work == null && cause == null && options.id() == null) return options;
+        if (work == null) work = options.id() == null ? RunMark.RANDOM_ID : RunMark.CHOSEN_ID;
+        return options.extension(
+                RunMark.EXTENSION, RunMark.of(cause, work, data).text(stable != null && stable.isSecondRun()));
     }
 
     /** Only a declared exchange is sure to exist. A misspelt one would hold up its subject in the outbox. */

@@ -3,6 +3,8 @@ package dev.tidings.internal.publish;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.Message;
+import dev.tidings.internal.run.RunMark;
+import dev.tidings.internal.run.SecondRun;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -32,6 +34,7 @@ public final class StableIds {
     private final List<Drawn> drawn = new ArrayList<>();
     private final Map<List<String>, Integer> counts = new HashMap<>();
     private @Nullable Origin origin;
+    private @Nullable SecondRun secondRun;
 
     private record Drawn(List<String> kind, long position) {}
 
@@ -53,6 +56,11 @@ public final class StableIds {
         public static Origin ofMessage(String reader, Message<?> message) {
             return new Origin(
                     message.id(), List.of("message", reader, message.source().toString()), false);
+        }
+
+        /** Returns the same work, with ids that no retention refuses. */
+        public Origin late() {
+            return new Origin(cause, names, true);
         }
 
         /** A new projection reads events of any age. */
@@ -95,6 +103,32 @@ public final class StableIds {
     public void begin(@Nullable Origin next) {
         origin = next;
         keepFirst(0);
+        if (secondRun != null && next != null) secondRun.works(RunMark.workOf(next.names()));
+    }
+
+    /** Lets the messages of this transaction be compared with those of a lost run. */
+    public void compareBy(SecondRun run) {
+        secondRun = run;
+        run.begin();
+    }
+
+    /** @throws IllegalStateException if the messages differ from those of the lost run */
+    public void requireSameRun() {
+        if (secondRun != null) secondRun.requireSame();
+    }
+
+    /** Returns null without an origin. */
+    @Nullable
+    String work() {
+        return origin == null ? null : RunMark.workOf(origin.names());
+    }
+
+    boolean isSecondRun() {
+        return secondRun != null;
+    }
+
+    void made(Message<?> message, boolean isDerived) {
+        if (secondRun != null) secondRun.published(message, isDerived, position.getAsLong());
     }
 
     /** The ways in which a transaction stores data. Each counts its own ids. */
@@ -132,6 +166,7 @@ public final class StableIds {
 
     /** Takes back the ids that a rollback to this position has undone. */
     public void dropSince(long mark) {
+        if (secondRun != null) secondRun.dropSince(mark);
         while (!drawn.isEmpty() && drawn.getLast().position() >= mark) keepFirst(drawn.size() - 1);
     }
 

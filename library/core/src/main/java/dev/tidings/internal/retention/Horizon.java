@@ -1,6 +1,8 @@
 package dev.tidings.internal.retention;
 
+import dev.tidings.Message;
 import dev.tidings.internal.publish.TimeOrderedIds;
+import dev.tidings.internal.run.RunMark;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Answers;
@@ -57,12 +59,22 @@ public final class Horizon {
      * @throws ForgottenException if the record may have been deleted
      */
     public void requireRemembered(String what, String id, Supplier<Connection> transaction) {
-        requireRemembered(what, id, transaction, USE_A_NEW_ID);
+        requireRemembered(what, id, timeOf(id), transaction, USE_A_NEW_ID);
     }
 
-    private void requireRemembered(String what, String id, Supplier<Connection> transaction, String remedy) {
+    /** Does the same for the id of a message. A stable id is as old as its cause, so the message's own time counts. */
+    public void requireRemembered(String what, Message<?> message, Supplier<Connection> transaction) {
+        var born = timeOf(message.id());
+        boolean isYounger = born != null
+                && RunMark.hasTimeOfCause(message)
+                && !RunMark.mayBeRepeated(message)
+                && message.time().isAfter(born);
+        requireRemembered(what, message.id(), isYounger ? message.time() : born, transaction, USE_A_NEW_ID);
+    }
+
+    private void requireRemembered(
+            String what, String id, @Nullable Instant born, Supplier<Connection> transaction, String remedy) {
         var kept = retention;
-        var born = timeOf(id);
         if (kept == null || born == null || born.isAfter(environment.now().minus(SURELY_KEPT))) return;
         var horizon = DatabaseOutage.ask(() -> kept.forgottenBefore(transaction.get()));
         if (born.isBefore(horizon))
@@ -76,7 +88,8 @@ public final class Horizon {
             @Override
             public Entry open(Connection transaction, String saga, String step) throws SQLException {
                 var entry = answers.open(transaction, saga, step);
-                if (entry.equals(Entry.EMPTY)) requireRemembered("the saga", saga, () -> transaction, SKIP_THE_STEP);
+                if (entry.equals(Entry.EMPTY))
+                    requireRemembered("the saga", saga, timeOf(saga), () -> transaction, SKIP_THE_STEP);
                 return entry;
             }
 

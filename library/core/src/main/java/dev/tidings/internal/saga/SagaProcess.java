@@ -142,7 +142,7 @@ final class SagaProcess<S extends Record> {
     /** Stores a new instance, unless its key exists. Refuses a start event whose instance may have been deleted. */
     private boolean store(KeptSaga kept, @Nullable Entry entry, Message<?> start, Transaction tx) throws SQLException {
         if (!parts.store().begin(tx.connection(), kept, entry)) return false;
-        parts.horizon().requireRemembered("the start event", start.id(), tx::connection);
+        parts.horizon().requireRemembered("the start event", start, tx::connection);
         return true;
     }
 

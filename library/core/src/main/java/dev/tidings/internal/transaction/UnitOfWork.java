@@ -102,6 +102,7 @@ public final class UnitOfWork implements UsedKeys.Holder {
             if (lease != null) owner.runUnder(lease);
             try {
                 R value = lease == null ? work.run(batch) : lease.inTime(begun, shared != null, () -> work.run(batch));
+                if (!(shared instanceof OwnedTransaction)) owner.ids().requireSameRun();
                 if (shared != null) {
                     if (lease != null) owner.handlerReturned();
                     return value;

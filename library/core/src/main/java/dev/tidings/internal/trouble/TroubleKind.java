@@ -66,6 +66,11 @@ public enum TroubleKind {
     APPEND_OPEN(ERROR, STORE, "An open transaction holds events back", faces("openAppend", "AppendOpen", Page.EVENTS)),
     JOB_STALLED(WARNING, STORE, "A bulk job does not continue", faces("stalledJobs", "JobStalled", Page.ACTIVITY)),
     MESSAGES_MISSING(ERROR, STORE, "Messages are missing", faces("missingMessages", "MessagesMissing", Page.AUDIT)),
+    CHANGES_LOST(
+            ERROR,
+            STORE,
+            "A publisher has lost changes that others have got",
+            faces("lostChanges", "ChangesLost", Page.AUDIT)),
 
     TOPOLOGY_LOST(
             ERROR,

@@ -1,40 +1,95 @@
 package dev.tidings.cli.archive;
 
+import dev.tidings.cli.access.Databases;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
+import dev.tidings.cli.text.Printable;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.audit.Archive;
+import dev.tidings.operations.audit.Audit;
+import dev.tidings.operations.audit.RepairRefusal;
+import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.text.Sentences;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "archive",
-        description = "Deletes personal data from the archive of sent messages.",
+        description = "Deletes personal data from the archive of sent messages, and settles what no repair can change.",
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "blank")
+        synopsisSubcommandLabel = "blank | settle | outside")
 public final class ArchiveCommand {
 
     private ArchiveCommand() {}
 
     public static CommandLine commandLine(Map<String, String> variables) {
         return new CommandLine(new ArchiveCommand())
-                .addSubcommand(new Blank(new Store(new EnvironmentVariables(variables))));
+                .addSubcommand(new Blank(variables))
+                .addSubcommand(new Settle(variables))
+                .addSubcommand(new Outside(variables));
+    }
+
+    /** A verb on all databases that the variables name. */
+    abstract static class OnAllDatabases implements Callable<Integer> {
+
+        private final Map<String, String> variables;
+
+        @Spec
+        @SuppressWarnings("NullAway.Init") // picocli sets it
+        private CommandSpec spec;
+
+        @Option(names = "--because", paramLabel = "TEXT", description = "Reason, for the audit trail.")
+        String because = "";
+
+        OnAllDatabases(Map<String, String> variables) {
+            this.variables = variables;
+        }
+
+        abstract int on(Databases databases);
+
+        @Override
+        public Integer call() {
+            try {
+                return on(new Databases(variables, spec.commandLine()));
+            } catch (RepairRefusal e) {
+                complain(String.valueOf(e.getMessage()));
+                return Exit.NOT_SO;
+            }
+        }
+
+        void requireReason() {
+            if (because.isBlank())
+                throw new ParameterException(spec.commandLine(), "This needs a reason. Add --because TEXT.");
+        }
+
+        void print(String line) {
+            spec.commandLine().getOut().println(Printable.of(line));
+        }
+
+        void complain(String line) {
+            spec.commandLine().getErr().println(Printable.of(line));
+        }
     }
 
     @Command(
             name = "blank",
             description = {
-                "Deletes the archived bodies of a subject's messages, in all schemas of the database.",
+                "Deletes the archived bodies of a subject's messages, in all schemas of all databases.",
                 "The audit still counts them, and no repair can bring them back."
             },
-            mixinStandardHelpOptions = true)
-    static final class Blank implements Callable<Integer> {
+            mixinStandardHelpOptions = true,
+            footer = Databases.HELP)
+    static final class Blank extends OnAllDatabases {
 
         @Mixin
         private final Store store;
@@ -42,23 +97,87 @@ public final class ArchiveCommand {
         @Parameters(paramLabel = "SUBJECT", description = "Subject of the messages, such as the id of a person.")
         private String subject = "";
 
-        @Option(names = "--because", paramLabel = "TEXT", description = "Reason, for the audit trail.")
-        private String because = "";
-
-        Blank(Store store) {
-            this.store = store;
+        Blank(Map<String, String> variables) {
+            super(variables);
+            this.store = new Store(new EnvironmentVariables(variables));
         }
 
         @Override
-        public Integer call() {
-            return store.withAllServices(services -> {
+        int on(Databases databases) {
+            return databases.withAllServices(store, services -> {
                 long count = 0;
                 for (var service : services) {
                     var archive = Archive.of(service);
                     if (archive.isPresent()) count += archive.get().blank(subject, store.who(), because);
                 }
-                store.print("Deleted the bodies of " + Sentences.count(count, "message") + ".");
+                print("Deleted the bodies of " + Sentences.count(count, "message") + ".");
                 return count > 0 && store.leftOut().isEmpty() ? Exit.DONE : Exit.NOT_SO;
+            });
+        }
+    }
+
+    @Command(
+            name = "settle",
+            description = {
+                "Says that a person has dealt with the messages that their publishers have lost.",
+                "The audit then no longer fails for them, nor for events from before a queue's binding. Missing messages stay."
+            },
+            mixinStandardHelpOptions = true,
+            footer = Databases.HELP)
+    static final class Settle extends OnAllDatabases {
+
+        @Option(names = "--queue", paramLabel = "NAME", description = "Only this queue. Repeatable.")
+        private List<String> queues = new ArrayList<>();
+
+        Settle(Map<String, String> variables) {
+            super(variables);
+        }
+
+        @Override
+        int on(Databases databases) {
+            requireReason();
+            return databases.with(services -> {
+                var all = services.all();
+                if (!all.outages().isEmpty())
+                    return databases.failed(all.outages().getFirst());
+                long count = Settlements.settle(all, Audit.of(all, queues, null), Store.operator(), because);
+                if (count == 0) complain("The audit has found nothing to settle.");
+                else print("Settled " + Sentences.count(count, "message") + ".");
+                return count > 0 ? Exit.DONE : Exit.NOT_SO;
+            });
+        }
+    }
+
+    @Command(
+            name = "outside",
+            description = {
+                "Says that a type goes to programs whose databases no audit sees.",
+                "The audit then counts its messages apart, and no longer calls them unknown."
+            },
+            mixinStandardHelpOptions = true,
+            footer = Databases.HELP)
+    static final class Outside extends OnAllDatabases {
+
+        @Parameters(paramLabel = "TYPE", description = "Name of the type, as tidings audit shows it.")
+        private String type = "";
+
+        @Option(names = "--undo", description = "Lets the audit ask for the type's queue again.")
+        private boolean undoes;
+
+        Outside(Map<String, String> variables) {
+            super(variables);
+        }
+
+        @Override
+        int on(Databases databases) {
+            return databases.with(services -> {
+                var all = services.all();
+                if (!all.outages().isEmpty())
+                    return databases.failed(all.outages().getFirst());
+                var publishers = Settlements.setOutside(all.values(), type, !undoes, Store.operator(), because);
+                if (publishers.isEmpty()) complain("No archive here has the type " + type + ". Check its name.");
+                for (var each : publishers) print("Noted in " + each.name() + ".");
+                return publishers.isEmpty() ? Exit.NOT_SO : Exit.DONE;
             });
         }
     }

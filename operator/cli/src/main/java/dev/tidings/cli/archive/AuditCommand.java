@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.tidings.cli.access.Databases;
 import dev.tidings.cli.access.Exit;
+import dev.tidings.cli.text.AgeConverter;
 import dev.tidings.cli.text.JsonText;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.cli.text.Table;
@@ -12,6 +13,7 @@ import dev.tidings.operations.audit.AuditReport;
 import dev.tidings.operations.audit.Fate;
 import dev.tidings.operations.audit.QueueCount;
 import dev.tidings.operations.text.Tool;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ import picocli.CommandLine.Spec;
 public final class AuditCommand implements Callable<Integer> {
 
     private static final int MOST_NAMED = 20;
+    private static final Duration BETWEEN_AUDITS = Duration.ofSeconds(5);
 
     private final Map<String, String> environment;
 
@@ -57,6 +60,15 @@ public final class AuditCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints JSON, which names up to 1,000 messages of each queue.")
     private boolean json;
 
+    @Option(
+            names = "--wait",
+            arity = "0..1",
+            fallbackValue = "5m",
+            paramLabel = "TIME",
+            converter = AgeConverter.class,
+            description = "Waits until no message from before the call is on the broker; 5m at most, or this time.")
+    private @Nullable Duration patience;
+
     public AuditCommand(Map<String, String> environment) {
         this.environment = environment;
     }
@@ -66,6 +78,12 @@ public final class AuditCommand implements Callable<Integer> {
         var databases = new Databases(environment, spec.commandLine());
         return databases.with(services -> {
             var report = Audit.of(services.all(), queues, since);
+            var began = report.at();
+            while (patience != null && isOpen(report, began) && Instant.now().isBefore(began.plus(patience))) {
+                Thread.sleep(BETWEEN_AUDITS);
+                report = Audit.of(services.all(), queues, since);
+            }
+            boolean isLate = patience != null && isOpen(report, began);
             if (json) print(JsonText.indented(report.json()));
             else print(report);
             report.outages().forEach(databases::failed);
@@ -73,9 +91,18 @@ public final class AuditCommand implements Callable<Integer> {
             absent.removeAll(report.queues().stream().map(QueueCount::queue).toList());
             for (var queue : absent)
                 spec.commandLine().getErr().println("Not audited: " + Printable.of(queue) + ". Check its name.");
+            if (isLate)
+                spec.commandLine()
+                        .getErr()
+                        .println("Not proven: the queues have not caught up within the time of --wait.");
             if (!report.outages().isEmpty()) return Exit.FAILED;
-            return report.isProven() && absent.isEmpty() ? Exit.DONE : Exit.NOT_SO;
+            return report.isProven() && !isLate && absent.isEmpty() ? Exit.DONE : Exit.NOT_SO;
         });
+    }
+
+    private static boolean isOpen(AuditReport report, Instant began) {
+        var until = report.holdsUntil();
+        return until != null && until.isBefore(began);
     }
 
     private void print(AuditReport report) {
@@ -93,17 +120,26 @@ public final class AuditCommand implements Callable<Integer> {
             for (var doubt : each.remarks()) print(Printable.of(each.queue() + ": " + doubt));
             name("Missing in " + each.queue(), each.missing(), each.of(Fate.Column.MISSING));
             name("Lost by their publisher, but received by " + each.queue(), each.lost(), each.lostCount());
+            name(
+                    "Received by " + each.queue() + " with other data than the publisher has now",
+                    each.differing(),
+                    each.differingCount());
         }
+        for (var remark : report.remarks()) print(Printable.of(remark));
+        if (!report.archives().isEmpty()) print(report.scope());
         print(report.verdict());
+        if (report.holdsUntil() != null && patience == null)
+            print("→ To wait for the messages that are under way, add --wait.");
         var damaged = report.queues().stream()
                 .filter(QueueCount::mayNeedRepair)
                 .map(QueueCount::queue)
                 .collect(joining(" "));
         if (!damaged.isEmpty())
             print(Printable.of("→ See what a repair would do: " + Tool.COMMAND + " repair " + damaged));
-        if (report.lost() > 0)
+        if (report.lost() + report.differing() > 0)
             print(
-                    "→ If the restored publisher has queues, repair and start it first. Correct the changes that stay lost by hand.");
+                    "→ If the restored publisher has queues, repair and start it first. Correct the changes that stay lost by hand. Then run: "
+                            + Tool.COMMAND + " archive settle --because TEXT");
     }
 
     private void name(String heading, List<QueueCount.Named> messages, long count) {

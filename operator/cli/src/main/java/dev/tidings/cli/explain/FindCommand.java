@@ -55,7 +55,7 @@ public final class FindCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "TEXT",
             description =
-                    "An id or its first characters, a subject, a saga's key, a type, a queue, or any text in the body or the error of a failed message.")
+                    "An id or its first characters, a subject, a saga's key, a type, a queue, or any text in the body or the error of a failed or archived message.")
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private String text;
 
@@ -111,7 +111,7 @@ public final class FindCommand implements Callable<Integer> {
             line((found.stops().isEmpty() ? "Nothing found for " : "Nothing found so far for ")
                     + found.coverage().query().text() + ".");
             if (found.isNowhere()) line(Coverage.NOT_FAILED);
-            line(Coverage.HANDLED);
+            line(found.coverage().aboutHandled());
             list("Searched:", found.coverage().searched());
             list("Not searched:", found.coverage().notSearched());
         }
@@ -136,7 +136,7 @@ public final class FindCommand implements Callable<Integer> {
         var schema = " --schema " + hit.service();
         if (hit.isLetter()) return "dlq show " + hit.number() + schema;
         return switch (hit.place()) {
-            case FAILED, OUTBOX, SCHEDULED, HISTORY ->
+            case FAILED, OUTBOX, SCHEDULED, HISTORY, ARCHIVE ->
                 hit.id() == null ? "retries list" + schema : "explain " + quoted(hit.id());
             case SAGAS -> "saga show " + hit.id() + schema;
             case STREAMS -> "events read " + quoted(String.valueOf(hit.id())) + schema;

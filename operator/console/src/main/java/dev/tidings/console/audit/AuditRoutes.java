@@ -10,7 +10,10 @@ import dev.tidings.console.web.Routes;
 import dev.tidings.operations.audit.Audits;
 import dev.tidings.operations.audit.RepairRefusal;
 import dev.tidings.operations.audit.Repairs;
+import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.audit.Since;
+import dev.tidings.operations.text.Sentences;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +29,13 @@ public final class AuditRoutes {
 
     private static final String AUDIT = """
         {"running": false, "at": "2026-01-31T12:00:00Z", "proven": false, "verdict": "1 message is missing.",
+         "holdsUntil": "2026-01-31T11:59:58Z", "messages": 97, "doubts": [],
+         "withoutQueue": [{"service": "orders", "type": "order.viewed", "why": "nobody", "messages": 4}],
          "archives": [{"service": "orders", "since": "2026-01-24T12:00:00Z"}],
          "queues": [{"service": "mails", "queue": "mails.queue", "handled": 90, "parked": 0, "discarded": 0, "underWay": 2,
                      "missing": 1, "unknown": 0, "lostByPublisher": 1, "beforeBinding": 0, "doubts": [],
-                     "missingMessages": %s, "lostMessages": %s}],
-         "outages": []}""".formatted(MESSAGE, MESSAGE);
+                     "differing": 1, "settled": 0, "missingMessages": %s, "lostMessages": %s, "differingMessages": %s}],
+         "outages": []}""".formatted(MESSAGE, MESSAGE, MESSAGE);
 
     private static final String STATUS = """
         {"service": "mails", "queue": "mails.queue", "messages": 1, "plan": ["1 message: missing."], "state": "done",
@@ -56,6 +61,10 @@ public final class AuditRoutes {
         routes.page(REPAIR, Role.VIEWER, call -> call.page("audit/repair.jte", page()));
         routes.action(PAGE + "/again", Role.OPERATOR, call -> after(audits::again, () -> call.redirect(PAGE)));
         routes.action(
+                PAGE + "/settle",
+                Role.OPERATOR,
+                call -> call.done(PAGE, "Settled " + Sentences.count(settle(call), "message") + "."));
+        routes.action(
                 REPAIR + "/plan", Role.OPERATOR, call -> after(() -> begin(call, false), () -> call.redirect(REPAIR)));
         routes.action(
                 REPAIR + "/start", Role.OPERATOR, call -> after(() -> begin(call, true), () -> call.redirect(REPAIR)));
@@ -71,6 +80,14 @@ public final class AuditRoutes {
                         "Begins an audit.",
                         call -> after(audits::again, this::auditJson))
                 .returns(AUDIT);
+        routes.apiPost(
+                        "archive/settle",
+                        Role.OPERATOR,
+                        "Settles the messages of the last audit that their publishers have lost.",
+                        call -> Response.json(Json.object().put("settled", settle(call))))
+                .requiredField("why", "string", "The reason, for the audit trail.")
+                .refuses(409, "The last audit has found nothing to settle.")
+                .returns("{\"settled\": 10}");
         routes.apiGet("archive/repair", Role.VIEWER, "Returns the last repair of this console.", call -> repairJson())
                 .returns(STATUS);
         routes.apiPost(
@@ -91,6 +108,20 @@ public final class AuditRoutes {
                         "Stops the repair.",
                         call -> after(repairs::stop, this::repairJson))
                 .returns(STATUS);
+    }
+
+    private long settle(Call call) throws SQLException {
+        if (call.why().isEmpty()) throw Refusal.badRequest("Settling needs a reason.", "Say why, for the audit trail.");
+        var report = audits.last();
+        if (report == null || !report.hasUnsettled())
+            throw Refusal.conflict("The last audit has found nothing to settle.", "Audit again.");
+        try {
+            return Settlements.settle(call.services().all(), report, call.user().name(), call.why());
+        } catch (RepairRefusal e) {
+            throw Refusal.conflict(String.valueOf(e.getMessage()), "");
+        } finally {
+            audits.again();
+        }
     }
 
     private static Response after(Runnable action, Supplier<Response> answer) {

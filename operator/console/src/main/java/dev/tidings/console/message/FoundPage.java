@@ -21,7 +21,10 @@ public record FoundPage(Found found, List<Outage> outages) {
     public Coverage coverage(View view) {
         var coverage = found.coverage();
         return new Coverage(
-                coverage.query(), view.namesOf(coverage.services()), view.namesOf(coverage.withoutHistory()));
+                coverage.query(),
+                view.namesOf(coverage.services()),
+                view.namesOf(coverage.withoutHistory()),
+                view.namesOf(coverage.withArchive()));
     }
 
     /** Returns the address of the story of the text; null if it is no whole id, subject or key. */
@@ -40,7 +43,7 @@ public record FoundPage(Found found, List<Outage> outages) {
         var story = Links.to("message", "id", hit.id() == null ? "#" + hit.number() : hit.id());
         return switch (hit.place()) {
             case FAILED -> hit.isLetter() ? "failed/" + hit.service() + "/" + hit.number() : story;
-            case OUTBOX, SCHEDULED, HISTORY -> story;
+            case OUTBOX, SCHEDULED, HISTORY, ARCHIVE -> story;
             case SAGAS -> "sagas/" + hit.service() + "/" + hit.id();
             case STREAMS ->
                 Links.to("events/stream", "service", hit.service(), "type", hit.type(), "id", hit.subject());

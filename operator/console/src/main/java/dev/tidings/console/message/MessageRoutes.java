@@ -7,16 +7,22 @@ import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.Response;
 import dev.tidings.console.web.Role;
 import dev.tidings.console.web.Routes;
+import dev.tidings.operations.audit.Delivery;
 import dev.tidings.operations.story.Story;
 import dev.tidings.operations.story.Trace.Reach;
 import dev.tidings.operations.story.TraceJson;
 import dev.tidings.operations.story.TraceSearch;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The addresses of the page Message. */
 public final class MessageRoutes {
+
+    /** A quick search reads so many of an archive's newest messages for a subject. */
+    private static final int ARCHIVE_WINDOW = 50_000;
 
     private MessageRoutes() {}
 
@@ -25,7 +31,12 @@ public final class MessageRoutes {
         FindRoutes.addTo(routes);
         routes.apiGet("message", Role.VIEWER, "Tells what happened to a message, over all services.", call -> {
                     var found = search(call);
-                    return Response.json(TraceJson.of(found.trace()).set("outages", Json.outages(found.outages())));
+                    var json = TraceJson.of(found.trace());
+                    json.putArray("archived")
+                            .addAll(found.archived().all().stream()
+                                    .map(Delivery::json)
+                                    .toList());
+                    return Response.json(json.set("outages", Json.outages(found.outages())));
                 })
                 .requiredQuery(
                         "id",
@@ -46,6 +57,8 @@ public final class MessageRoutes {
                                          "type": "user.created", "messageId": "m-9"}],
                      "streams": [{"service": "orders", "stream": "order/4711", "version": 3}],
                      "partlySearched": [{"service": "orders", "table": "sagas", "timedOut": false}],
+                     "archived": [{"publisher": "orders", "id": "m-2", "type": "order.placed", "subject": "4711",
+                                   "sentAt": "2026-01-31T12:00:00Z", "service": "mails", "queue": "mails.queue", "state": "missing"}],
                      "servicesWithoutHistory": ["billing"], "truncated": false, "outages": []}""");
     }
 
@@ -62,7 +75,7 @@ public final class MessageRoutes {
         for (var typed : Stream.of(text, text.strip()).distinct().toList()) {
             if (id.isEmpty() || id.equals(typed) || typed.length() > TraceSearch.LONGEST_TEXT) continue;
             var exact = search(call, typed);
-            if (!exact.trace().isEmpty()) return exact;
+            if (!exact.isEmpty()) return exact;
         }
         return search(call, id);
     }
@@ -79,6 +92,14 @@ public final class MessageRoutes {
                 call.flag("full") ? Reach.FULL : Reach.QUICK,
                 (service, failure) -> outages.add(call.services().outage("service " + service, failure)));
         var trace = search.find(id);
-        return new StoryPage(id, trace, List.copyOf(outages));
+        var ids = new LinkedHashSet<>(List.of(id));
+        for (var each : trace.timeline().messages()) ids.add(each.id());
+        var archived = Delivery.Found.NONE;
+        try {
+            archived = Delivery.of(services.values(), ids, call.flag("full") ? Long.MAX_VALUE : ARCHIVE_WINDOW);
+        } catch (SQLException e) {
+            if (outages.isEmpty()) outages.add(call.services().outage("the archives", e));
+        }
+        return new StoryPage(id, trace, archived, List.copyOf(outages));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.console.TestConsole;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -54,6 +55,57 @@ class AuditPagesTest {
                 .isEqualTo(403);
         assertThat(viewer.json("api/v1/archive/repair").path("state").asString())
                 .isEqualTo("none");
+    }
+
+    @Test
+    void the_story_of_a_lost_message_says_missing_and_only_a_reader_finds_it_by_its_body(TestConsole console) {
+        PurgedShop.open(console);
+        var viewer = console.viewer();
+
+        var story = viewer.page("message?id=4740");
+        assertThat(story.select("#missing").text()).contains("1 message of this story is missing");
+        assertThat(story.select("#deliveries tr").eachText())
+                .anyMatch(row -> row.contains("missing") && row.contains(RECEIPTS));
+        assertThat(viewer.page("message?id=4701").select("#missing")).isEmpty();
+        assertThat(viewer.get("api/v1/message?id=4740").text())
+                .contains("\"missing\"")
+                .doesNotContain(PurgedShop.IN_BODY);
+
+        var search = "message/find?list=true&text=" + PurgedShop.IN_BODY;
+        assertThat(viewer.page(search).select("#hits")).isEmpty();
+        assertThat(viewer.page(search).text()).doesNotContain("keeps no body");
+        var found = console.reader().page(search);
+        assertThat(found.select("#hits").text()).contains("in the archive", "4740");
+        assertThat(console.reader()
+                        .page(found.select("a[rel=next]").attr("href"))
+                        .select("#hits")
+                        .text())
+                .contains("4701")
+                .doesNotContain("4740");
+    }
+
+    @Test
+    @Tag("release-large")
+    void damaged_queues_come_first_and_an_operator_settles_what_a_publisher_has_lost(TestConsole console) {
+        PurgedShop.open(console);
+        console.database().execute("""
+            delete from emails.inbox where consumer = 'email.review.queue' and id = (select message_id from orders.archive where subject = '4702');
+            insert into emails.inbox select 'email.receipt.queue', source, message_id, time from orders.archive where subject > '4737'""");
+        var operator = console.operator();
+        var page =
+                await().until(() -> operator.page("audit"), each -> each.text().contains("1 message is missing."));
+        assertThat(page.select("tbody th").first().text()).startsWith("email.review.queue");
+
+        console.database().execute("delete from orders.archive where subject = '4701'");
+        await().until(() ->
+                operator.postJson("api/v1/archive/audit", "{}").text().contains("that the publisher has lost"));
+        assertThat(console.viewer()
+                        .postJson("api/v1/archive/settle", "{\"why\": \"entered\"}")
+                        .status())
+                .isEqualTo(403);
+        operator.post("audit/settle", "why", "entered again").ok();
+
+        await().until(() -> operator.page("audit").text().contains("settled by a person"));
     }
 
     @Test

@@ -17,7 +17,7 @@ public final class PurgedShop {
 
     public static final String EMAILS = "emails";
     public static final String RECEIPTS = "email.receipt.queue";
-    static final String IN_BODY = "ada@example.org";
+    public static final String IN_BODY = "ada@example.org";
 
     private static final Duration WEEK = Duration.ofDays(7);
 

@@ -24,7 +24,13 @@ class AuditInChromiumTest {
                 console.browser(Role.OPERATOR), console.standalone().routes());
 
         person.open("audit").sees("3 messages are missing").check("audit");
-        person.submit("tbody .primary").sees("gets 3 messages").check("repair-plan");
+        person.open("message/find?list=true&text=" + PurgedShop.IN_BODY)
+                .sees("in the archive")
+                .check("find-archived");
+        person.open("message?id=4740")
+                .sees("1 message of this story is missing")
+                .check("story-missing");
+        person.open("audit").submit("tbody .primary").sees("gets 3 messages").check("repair-plan");
         try (var obstacle = console.database().dataSource().getConnection();
                 var statement = obstacle.createStatement()) {
             statement.execute("select pg_advisory_lock(hashtext('tidings repair emails'), hashtext('"
@@ -38,6 +44,14 @@ class AuditInChromiumTest {
                 .submit("#again button")
                 .sees("Each message took effect")
                 .check("audit-proven");
+
+        console.database().execute("delete from orders.archive where subject = '4701'");
+        await().until(() -> console.operator()
+                .postJson("api/v1/archive/audit", "{}")
+                .text()
+                .contains("that the publisher has lost"));
+        person.open("audit").sees("lost or changed by the publisher").check("audit-lost");
+        person.confirm("settle", "[data-opens=settle]", "entered again").sees("Settled 2 messages");
 
         person.assertNoFault();
         assertThat(person.visited())

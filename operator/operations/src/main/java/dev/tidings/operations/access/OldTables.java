@@ -16,7 +16,8 @@ public final class OldTables {
 
     private static final int BEFORE_ROUTES = 29;
 
-    private static final Set<String> OF_ROUTES = Set.of("outbox_route", "outbox_unrouted", "service_topology");
+    private static final Set<String> SINCE_PREVIEW_5 = Set.of(
+            "outbox_route", "outbox_unrouted", "service_topology", "archive_place", "archive_loss", "archive_outside");
 
     private static final Set<String> OF_CHANGES = Set.of(
             "service_revision",
@@ -34,8 +35,8 @@ public final class OldTables {
     /** Returns whether the tables serve everything but the verbs {@code queues} and {@code unrouted}, and the archive. */
     public static boolean lackOnlyChanges(StoreInspection store) {
         var missing = new HashSet<>(store.missingTables());
-        return missing.containsAll(OF_ROUTES)
-                && missing.removeAll(OF_ROUTES)
+        return missing.containsAll(SINCE_PREVIEW_5)
+                && missing.removeAll(SINCE_PREVIEW_5)
                 && missing.equals(OF_CHANGES)
                 && versionOf(store) == BEFORE_CHANGES;
     }
@@ -43,7 +44,7 @@ public final class OldTables {
     /** Returns whether the tables lack something, and still serve most verbs. */
     public static boolean lackOnlyNewer(StoreInspection store) {
         return lackOnlyChanges(store)
-                || (OF_ROUTES.equals(Set.copyOf(store.missingTables())) && versionOf(store) == BEFORE_ROUTES);
+                || (SINCE_PREVIEW_5.equals(Set.copyOf(store.missingTables())) && versionOf(store) == BEFORE_ROUTES);
     }
 
     /** Returns whether the verbs find their tables. */

@@ -1,5 +1,7 @@
 package dev.tidings.operations.audit;
 
+import dev.tidings.internal.run.RunMark;
+import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
@@ -8,15 +10,19 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The archive of one service at one moment. Its queries read pages, so none takes long. */
 public final class Archive {
 
     static final int PAGE = 2_000;
+    static final int MOST_FOUND = 100;
 
     private static final String EXISTS = "select where to_regclass('{schema}.archive_state') is not null";
 
@@ -24,22 +30,43 @@ public final class Archive {
             "select sources, %s, %s, now() as now, now() - retention as cutoff from {schema}.archive_state"
                     .formatted(Periods.sql("archived"), Periods.sql("stable"));
 
-    private static final String NEXT =
-            """
-        select %s, lane, id, %s, is_promised, exchange, routing_key, type,
-               must_route and type <> all(array(select type from {schema}.service_publication where kind = 'event')),
-               source, message_id, %s, subject, coalesce(octet_length(body), -1)
-          from {schema}.archive where (created_at, lane, id) > (?, ?::smallint, ?) and created_at <= ?
-         order by created_at, lane, id limit ?""".formatted(EpochMicros.sql("created_at"), EpochMicros.sql("sent_at"), EpochMicros.sql("time"));
+    private static final String MAY_READ = "select where has_table_privilege(to_regclass('{schema}.' || ?), 'select')";
 
-    /** One statement, because a row moves from the outbox to the archive. It reads the outbox only if it must. */
-    private static final String UNKNOWN_IDS = """
+    private static final String COLUMNS =
+            """
+        %s, lane, id, %s, is_promised, exchange, routing_key, type,
+        must_route and type <> all(array(select type from {schema}.service_publication where kind = 'event')),
+        source, message_id, %s, subject, coalesce(octet_length(body), -1)""".formatted(EpochMicros.sql("created_at"), EpochMicros.sql("sent_at"), EpochMicros.sql("time"));
+
+    private static final String NEXT = """
+        select %s from {schema}.archive where (created_at, lane, id) > (?, ?::smallint, ?) and created_at <= ?
+         order by created_at, lane, id limit ?""".formatted(COLUMNS);
+
+    /** Only the ids have an index. */
+    private static final String FIND = """
+        select %s from {schema}.archive
+         where ctid = any(array(
+                   select ctid from {schema}.archive where message_id = any(?::text[])
+                   union all
+                   (select ctid from (select ctid, subject, correlation_id from {schema}.archive order by created_at desc limit ?) a
+                     where subject = any(?::text[]) or correlation_id = any(?::text[]) limit %d)))""".formatted(COLUMNS, MOST_FOUND);
+
+    private static final String MORE = "select from {schema}.archive order by created_at desc offset ? limit 1";
+
+    /**
+     * Selects the ids of which the service lacks the copy of this time, with a later copy if it has one. One statement,
+     * because a row moves from the outbox to the archive. It reads the outbox only if it must. A message without a time,
+     * or with one that a peer has rounded, matches any copy.
+     */
+    private static final String UNKNOWN = """
         with absent as materialized (
-            select k.id from unnest(?::text[]) k (id)
-             where (select true from {schema}.archive a where a.message_id = k.id limit 1) is null)
-        select id from absent
-        except
-        select message_id from {schema}.outbox where exists (select from absent)""";
+            select k.id from unnest(?::text[], ?::bigint[]) k (id, micros)
+             where (select true from {schema}.archive a
+                     where a.message_id = k.id
+                       and (k.micros %% 1000 = 0 or a.time = timestamptz 'epoch' + k.micros * interval '1 microsecond') limit 1) is null)
+        select u.id, later.*
+          from (select id from absent except select message_id from {schema}.outbox where exists (select from absent)) u
+          left join lateral (select type, subject, %s from {schema}.archive where message_id = u.id limit 1) later on true""".formatted(markIn("content_type"));
 
     private static final String BLANK = """
         update {schema}.archive set body = null
@@ -51,6 +78,11 @@ public final class Archive {
     private final Periods stable;
     private final Instant now;
     private final Instant cutoff;
+    private Places places = Places.NONE;
+
+    /** A copy of a message that its work has published again. */
+    record Repetition(
+            String type, @Nullable String subject, @Nullable RunMark mark) {}
 
     private Archive(Service service, ResultSet state) throws SQLException {
         this.service = service;
@@ -64,7 +96,21 @@ public final class Archive {
     /** Returns empty if the service keeps no archive. */
     public static Optional<Archive> of(Service service) throws SQLException {
         if (!hasTables(service)) return Optional.empty();
-        return service.query(STATE, row -> new Archive(service, row)).stream().findFirst();
+        var archive =
+                service.query(STATE, row -> new Archive(service, row)).stream().findFirst();
+        if (archive.isPresent()) archive.get().places = Places.of(service);
+        return archive;
+    }
+
+    /** Returns false also if an earlier release has made the tables, and lacked this one. */
+    public static boolean mayRead(Service service, String table) throws SQLException {
+        return !service.query(MAY_READ, row -> true, table).isEmpty();
+    }
+
+    /** Returns the expression for the mark of a stored message, which is in its headers or in its body. */
+    static String markIn(String headers) {
+        return "substring(" + headers + " || coalesce(encode(substring(body for 1000000), 'escape'), '') from '"
+                + RunMark.EXTENSION + "\\W{1,8}([0-9a-f]{" + RunMark.LENGTH + "})')";
     }
 
     static boolean hasTables(Service service) throws SQLException {
@@ -81,6 +127,10 @@ public final class Archive {
 
     List<String> sources() {
         return sources;
+    }
+
+    Places places() {
+        return places;
     }
 
     Periods archived() {
@@ -128,11 +178,37 @@ public final class Archive {
                 row.getInt(14));
     }
 
-    /** Returns the ids that are neither here nor in the outbox. */
-    Set<String> unknown(List<String> ids) throws SQLException {
-        return Set.copyOf(ByIndex.read(
-                service,
-                bound -> bound.query(UNKNOWN_IDS, row -> row.getString(1), (Object) ids.toArray(String[]::new))));
+    /** Returns the ids of the messages that are neither here nor in the outbox, each with a later copy if there is one. */
+    Map<String, Optional<Repetition>> unknown(List<Received> messages) throws SQLException {
+        var ids = messages.stream().map(Received::id).toArray(String[]::new);
+        var times = messages.stream()
+                .mapToLong(each -> EpochMicros.of(each.firstTime()))
+                .toArray();
+        var found = new HashMap<String, Optional<Repetition>>();
+        for (var each : ByIndex.read(service, bound -> bound.query(UNKNOWN, Archive::readUnknown, ids, times)))
+            found.put(each.getKey(), each.getValue());
+        return found;
+    }
+
+    private static Map.Entry<String, Optional<Repetition>> readUnknown(ResultSet row) throws SQLException {
+        var type = row.getString(2);
+        return Map.entry(
+                row.getString(1),
+                type == null
+                        ? Optional.empty()
+                        : Optional.of(new Repetition(
+                                type, OrderKey.realSubject(row.getString(3)), RunMark.read(row.getString(4)))));
+    }
+
+    /** Returns the messages with these ids, and among the newest ones those with such a subject or correlation id. */
+    List<Archived> find(Collection<String> ids, long window) throws SQLException {
+        Object all = ids.toArray(String[]::new);
+        return service.query(FIND, this::read, all, window, all, all);
+    }
+
+    boolean hasMoreThan(long messages) throws SQLException {
+        return messages < Long.MAX_VALUE
+                && !service.query(MORE, row -> true, messages).isEmpty();
     }
 
     /** Deletes the bodies of a subject's messages, and returns their number. The audit still counts the messages. */

@@ -8,15 +8,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the archives with the subscribers' tables, a page at a time. It changes only the counts from which a service
- * raises the trouble {@code messages-missing}.
+ * raises the troubles {@code messages-missing} and {@code changes-lost}.
  */
 public final class Audit {
 
@@ -34,12 +36,21 @@ public final class Audit {
          where queue = ? and n.count <> coalesce((missing -> n.source)::bigint, 0)
            and (n.is_whole or n.count > coalesce((missing -> n.source)::bigint, 0))""";
 
+    private static final String NOTE_LOSS = """
+        insert into {schema}.archive_loss as l (queue, source, messages) values (?, ?, ?)
+            on conflict (queue, source) do update set messages = excluded.messages
+         where l.settled_until < ? and l.messages <> excluded.messages and (? or excluded.messages > l.messages)""";
+
     private final Landscape landscape;
     private final Instant from;
+    private final boolean isOfAllQueues;
+    private final List<Unclaimed.Count> unclaimed = new ArrayList<>();
+    private long messages;
     private final Map<Subscriber, QueueCount> counts = new LinkedHashMap<>();
 
     private Audit(Landscape landscape, List<String> queues, @Nullable Instant since) throws SQLException {
         this.landscape = landscape;
+        this.isOfAllQueues = queues.isEmpty();
         this.from = since == null ? Instant.EPOCH : since;
         for (var each : landscape.subscribers())
             if (queues.isEmpty() || queues.contains(each.queue()))
@@ -52,13 +63,14 @@ public final class Audit {
      */
     public static AuditReport of(Answers<Service> services, List<String> queues, @Nullable Instant since)
             throws SQLException {
-        return new Audit(new Landscape(services.values()), queues, since).run(services.outages());
+        return new Audit(new Landscape(services.values(), services.unreadable()), queues, since)
+                .run(services.outages());
     }
 
     private AuditReport run(List<Outage> unreached) throws SQLException {
         var outages = new ArrayList<>(unreached);
         var began = Instant.now();
-        if (landscape.archives().isEmpty()) return new AuditReport(began, Map.of(), List.of(), outages);
+        if (landscape.archives().isEmpty()) return AuditReport.without(outages);
         for (var name : landscape.outdated())
             outages.add(new Outage(
                     "service " + name, "has tables that are older than the archive", "Upgrade the service."));
@@ -71,9 +83,33 @@ public final class Audit {
         counts.forEach((subscriber, count) -> {
             if (subscriber.wasBoundEarlier()) count.doubtEarlierEvents();
         });
-        var reverse = new LostChanges(landscape.archives(), Collections.min(starts.values()));
-        for (var each : counts.entrySet()) reverse.count(each.getKey(), each.getValue());
-        return new AuditReport(began, starts, List.copyOf(counts.values()), outages);
+        var reverse = new LostChanges(landscape, Collections.min(starts.values()));
+        for (var each : counts.entrySet()) {
+            reverse.count(each.getKey(), each.getValue());
+            noteLosses(each.getKey(), each.getValue());
+        }
+        var rest =
+                new AuditReport.Rest(messages, List.copyOf(unclaimed), isOfAllQueues ? landscape.unseen() : List.of());
+        return new AuditReport(began, starts, List.copyOf(counts.values()), rest, outages);
+    }
+
+    private void noteLosses(Subscriber subscriber, QueueCount count) throws SQLException {
+        if (!subscriber.keepsMarks()
+                || subscriber.service().query(MAY_NOTE, row -> true).isEmpty()) return;
+        for (var archive : landscape.archives())
+            for (var source : archive.sources())
+                if (count.lossesOf(source) > 0
+                        || (subscriber.hasLossesOf(source)
+                                && landscape.way(archive, subscriber).broker() == Way.Broker.SAME))
+                    subscriber
+                            .service()
+                            .update(
+                                    NOTE_LOSS,
+                                    subscriber.queue(),
+                                    source,
+                                    count.lossesOf(source),
+                                    count.at(),
+                                    from.equals(Instant.EPOCH));
     }
 
     private void countOutbox(Archive archive) throws SQLException {
@@ -83,25 +119,46 @@ public final class Audit {
                 row.getBoolean(4) ? Fate.PARKED : Fate.STORED,
                 row.getLong(5));
         for (var group : archive.service().query(OUTBOX, read, from, archive.now()))
-            counts.forEach((subscriber, count) -> {
-                if (subscriber.gets(group.address())) count.add(group.fate(), group.rows());
-            });
+            for (var each : counts.entrySet())
+                if (each.getKey().gets(group.address())
+                        && landscape.way(archive, each.getKey()).broker() != Way.Broker.OTHER)
+                    each.getValue().add(group.fate(), group.rows());
     }
 
     private void count(Archive archive) throws SQLException {
         var missing = new HashMap<Subscriber, Long>();
-        var messages = new MergedArchives(List.of(archive), from);
-        for (var page = messages.next(); !page.isEmpty(); page = messages.next())
-            for (var each : counts.entrySet()) {
-                var own = page.stream()
-                        .filter(message -> each.getKey().gets(message.address()))
-                        .toList();
-                var fates = each.getKey().fatesOf(own);
-                for (int i = 0; i < own.size(); i++) each.getValue().add(fates.get(i), own.get(i));
-                missing.merge(each.getKey(), (long) Collections.frequency(fates, Fate.MISSING), Long::sum);
+        var rest = new Unclaimed(archive, landscape.broadcasts());
+        var pages = new MergedArchives(List.of(archive), from);
+        for (var page = pages.next(); !page.isEmpty(); page = pages.next()) {
+            messages += page.size();
+            var claimed = count(page, missing);
+            if (isOfAllQueues && claimed.size() < page.size())
+                for (var each : page) if (!claimed.contains(each)) rest.add(each);
+        }
+        unclaimed.addAll(rest.counts());
+        noteMissing(archive, missing);
+    }
+
+    /** Returns the messages that a queue counts. A command from before a queue's binding has gone to another queue. */
+    private Set<Archived> count(List<Archived> page, Map<Subscriber, Long> missing) throws SQLException {
+        Set<Archived> claimed = Collections.newSetFromMap(new IdentityHashMap<>(page.size()));
+        for (var each : counts.entrySet()) {
+            var own = landscape.meantFor(each.getKey(), page);
+            var fates = landscape.fatesOf(each.getKey(), own);
+            for (int i = 0; i < own.size(); i++) {
+                if (fates.get(i) == Fate.BEFORE_BINDING && own.get(i).address().isCommand()) continue;
+                each.getValue().add(fates.get(i), own.get(i));
+                claimed.add(own.get(i));
             }
+            if (!own.isEmpty())
+                missing.merge(each.getKey(), (long) Collections.frequency(fates, Fate.MISSING), Long::sum);
+        }
+        return claimed;
+    }
+
+    private void noteMissing(Archive archive, Map<Subscriber, Long> missing) throws SQLException {
         for (var each : counts.keySet())
-            if (!each.service().query(MAY_NOTE, row -> true).isEmpty())
+            if (!each.service().query(MAY_NOTE, row -> true).isEmpty() && !isTwinOfPublisher(archive, each))
                 each.service()
                         .update(
                                 NOTE,
@@ -109,5 +166,14 @@ public final class Audit {
                                 missing.getOrDefault(each, 0L),
                                 from.equals(Instant.EPOCH),
                                 each.queue());
+    }
+
+    /** Two tenants may have one source, and the archive of the other one must not end a trouble. */
+    private boolean isTwinOfPublisher(Archive archive, Subscriber subscriber) throws SQLException {
+        if (landscape.way(archive, subscriber).broker() == Way.Broker.SAME) return false;
+        for (var other : landscape.archives())
+            if (other.sources().getFirst().equals(archive.sources().getFirst())
+                    && landscape.way(other, subscriber).broker() == Way.Broker.SAME) return true;
+        return false;
     }
 }

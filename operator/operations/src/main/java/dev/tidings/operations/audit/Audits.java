@@ -6,10 +6,8 @@ import dev.tidings.operations.services.Services;
 import dev.tidings.spi.Environment;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +64,7 @@ public final class Audits implements AutoCloseable {
         try {
             last = Audit.of(services.all(), List.of(), null);
         } catch (SQLException e) {
-            last = new AuditReport(Instant.now(), Map.of(), List.of(), List.of(services.outage("a database", e)));
+            last = AuditReport.without(List.of(services.outage("a database", e)));
         } finally {
             answered = asked;
         }

@@ -16,6 +16,7 @@ public enum Fate {
     UNREAD(
             Column.UNKNOWN,
             "on the broker or lost; the queue is paused, stopped, or read by a consumer without the archive's setting"),
+    QUEUE_LOST(Column.UNKNOWN, "probably lost, because the broker has lost the queue since. Audit again in a minute"),
     FORGOTTEN(
             Column.UNKNOWN,
             "older than the inbox remembers. Audit with --since, or raise tidings.store.inbox-retention"),
@@ -28,7 +29,13 @@ public enum Fate {
             "handled, but from a publisher or a time without an archive here, so others may be missing"),
     UNRECORDED(
             Column.UNKNOWN,
-            "the queue was bound earlier than its database says, as after a restore from before that deployment. Repair it with --since and the time of the deployment"),
+            "the queue may have been bound earlier than its database says, as after a restore from before that deployment. If so, repair it with --since and the time of the deployment. If not, run: tidings archive settle"),
+    UNKNOWN_BROKER(
+            Column.UNKNOWN,
+            "nothing shows that their publisher and this queue have the same broker. Start both services once with this release, the subscriber with its queue paused. If another database has a queue of this name on that broker, leave it out"),
+    UNKNOWN_BINDING(
+            Column.UNKNOWN,
+            "Tidings is not known to have made the binding, and no earlier message with this routing key has arrived. If the broker's binding is narrower, declare the same routing keys"),
     /** The queue did not exist yet, or had no binding for it. No column counts it. */
     BEFORE_BINDING(null, "");
 
@@ -56,6 +63,11 @@ public enum Fate {
 
     boolean isIn(Column other) {
         return column == other;
+    }
+
+    String word() {
+        if (column == null) return "from before its binding";
+        return this == PARKED ? "dead letter" : column.title().toLowerCase(Locale.ROOT);
     }
 
     /** Returns why the state is unknown; empty for a known one. */

@@ -1,37 +1,22 @@
 package dev.tidings.operations.audit;
 
 import dev.tidings.internal.publish.ReturnAddress;
-import dev.tidings.operations.ByIndex;
+import dev.tidings.internal.run.RunMark;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
- * Finds the messages that a queue has got, and that their publisher does not know. A restore of the publisher has then
- * lost the change that they tell of.
+ * Finds the messages that a queue has got, and that their publisher does not know, or knows with other data. A restore
+ * of the publisher has then lost the change that they tell of.
  */
-record LostChanges(List<Archive> archives, Instant from) {
+record LostChanges(Landscape landscape, Instant from) {
 
     /** A message that bypasses the outbox reaches the archive a moment later. */
     private static final Duration ARCHIVED_WITHIN = Duration.ofSeconds(5);
-
-    /**
-     * A message may have several rows. With the consumer in the comparison of rows, PostgreSQL would read the index from
-     * the consumer's first row for each page.
-     */
-    private static final String HANDLED =
-            """
-        select source, id, %s, %s from {schema}.inbox
-         where consumer = ? and (source, id) > (?, ?) and (time >= ? or time = 'epoch')
-         group by consumer, source, id order by consumer, source, id limit ?""".formatted(EpochMicros.sql("max(time)"), EpochMicros.sql("min(handled_at)"));
-
-    private static final String STORED = """
-        select source, message_id, %s, %s from {schema}.unhandled
-         where queue = ? and (source, message_id) > (?, ?) and time >= ? and state <> 'DISCARDED'
-         order by queue, source, message_id limit ?""".formatted(EpochMicros.sql("time"), EpochMicros.sql("came_at"));
 
     private static final String DETAILS = """
         select type, subject from {schema}.unhandled where queue = ? and source = ? and message_id = ?
@@ -39,83 +24,85 @@ record LostChanges(List<Archive> archives, Instant from) {
         select type, subject from {schema}.message_history where message_id = ?
          order by subject limit 1""";
 
-    private record Entry(String source, String id, Instant time, Instant cameAt) {}
-
     /** A reply is no change of its own, and its repetition has another id. */
     void count(Subscriber subscriber, QueueCount count) throws SQLException {
         if (ReturnAddress.isQueue(subscriber.queue())) return;
-        for (var sql : List.of(HANDLED, STORED))
-            for (var page = next(subscriber, sql, "", "");
-                    !page.isEmpty();
-                    page = next(
-                            subscriber,
-                            sql,
-                            page.getLast().source(),
-                            page.getLast().id())) {
-                var bySource = page.stream()
-                        .filter(each -> !each.cameAt().isBefore(from))
-                        .filter(each ->
-                                !each.time().isBefore(from) || each.time().equals(Instant.EPOCH))
-                        .collect(Collectors.groupingBy(Entry::source));
-                for (var entries : bySource.values()) compare(subscriber, entries, count);
-            }
+        Received.readAll(subscriber, from, messages -> compare(subscriber, messages, count));
     }
 
-    /** Reads whole days. Each page would otherwise skip the same rows of the first day's partition again. */
-    private List<Entry> next(Subscriber subscriber, String sql, String source, String id) throws SQLException {
-        return ByIndex.read(
-                subscriber.service(),
-                bound -> bound.query(
-                        sql,
-                        row -> new Entry(
-                                row.getString(1), row.getString(2), EpochMicros.read(row, 3), EpochMicros.read(row, 4)),
-                        subscriber.queue(),
-                        source,
-                        id,
-                        from.truncatedTo(ChronoUnit.DAYS),
-                        Archive.PAGE));
-    }
-
-    /** @param entries of one source, which several services may have */
-    private void compare(Subscriber subscriber, List<Entry> entries, QueueCount count) throws SQLException {
-        var publishers = archives.stream()
-                .filter(each -> each.sources().contains(entries.getFirst().source()))
-                .toList();
-        var absent = entries;
+    /** @param messages of one source, which several services may have */
+    private void compare(Subscriber subscriber, List<Received> messages, QueueCount count) throws SQLException {
+        var publishers = new ArrayList<Archive>();
+        boolean isKnown = false;
+        for (var each : landscape.archives()) {
+            if (!each.sources().contains(messages.getFirst().source())) continue;
+            var broker = landscape.way(each, subscriber).broker();
+            if (broker != Way.Broker.OTHER) publishers.add(each);
+            isKnown |= broker == Way.Broker.SAME;
+        }
+        var absent = messages;
+        var repeated = new HashMap<String, Archive.Repetition>();
         for (var archive : publishers) {
             var due = absent.stream().filter(each -> isDue(each, archive)).toList();
-            var unknown = archive.unknown(due.stream().map(Entry::id).toList());
-            absent = due.stream().filter(each -> unknown.contains(each.id())).toList();
+            var unknown = archive.unknown(due);
+            absent = due.stream().filter(each -> unknown.containsKey(each.id())).toList();
+            unknown.forEach((id, copy) -> copy.ifPresent(found -> repeated.put(id, found)));
         }
         // An instance without the setting does not archive the messages that bypass its outbox.
-        for (var entry : absent) {
-            if (publishers.isEmpty()
-                    || !publishers.stream()
-                            .allMatch(each -> each.archived().span(entry.time(), entry.cameAt())
-                                    && each.stable().contain(entry.time()))) count.add(Fate.NO_ARCHIVE, 1);
-            else count.addLost(count.lostCount() < QueueCount.MOST_NAMED ? named(subscriber, entry) : null);
+        for (var each : absent) {
+            var copy = repeated.get(each.id());
+            if (copy == null && publishers.stream().anyMatch(archive -> mayBeOnItsWay(each, archive))) continue;
+            if (copy != null) compareCopies(subscriber, each, copy, count);
+            else if (!isKnown || !publishers.stream().allMatch(archive -> wasOn(archive, each)))
+                count.add(Fate.NO_ARCHIVE, 1);
+            else if (subscriber.isSettled(each.source(), each.cameAt())) count.addSettled();
+            else
+                count.addLost(
+                        each.source(), count.lostCount() < QueueCount.MOST_NAMED ? named(subscriber, each) : null);
         }
     }
 
-    private static boolean isDue(Entry entry, Archive archive) {
-        return !entry.time().isBefore(archive.start())
-                && !archive.isExpiring(entry.time())
-                && entry.cameAt().plus(ARCHIVED_WITHIN).isBefore(archive.now());
+    /** The queue has skipped the copy that the publisher knows. */
+    private static void compareCopies(
+            Subscriber subscriber, Received first, Archive.Repetition second, QueueCount count) throws SQLException {
+        RunMark one = first.mark();
+        RunMark other = second.mark();
+        if (one != null && other != null && one.data().equals(other.data())) return;
+        if (subscriber.isSettled(first.source(), first.cameAt())) count.addSettled();
+        else if (one == null || other == null) count.addUncompared(first.source());
+        else
+            count.addDiffering(
+                    first.source(),
+                    new QueueCount.Named(
+                            first.source(), first.id(), first.firstTime(), second.type(), second.subject()));
     }
 
-    private static QueueCount.Named named(Subscriber subscriber, Entry entry) throws SQLException {
+    private static boolean wasOn(Archive archive, Received message) {
+        return archive.archived().span(message.time(), message.cameAt())
+                && archive.stable().contain(message.time());
+    }
+
+    private static boolean isDue(Received message, Archive archive) {
+        return !message.firstTime().isBefore(archive.start()) && !archive.isExpiring(message.firstTime());
+    }
+
+    private static boolean mayBeOnItsWay(Received message, Archive archive) {
+        return !message.cameAt().plus(ARCHIVED_WITHIN).isBefore(archive.now());
+    }
+
+    private static QueueCount.Named named(Subscriber subscriber, Received message) throws SQLException {
         return subscriber
                 .service()
                 .query(
                         DETAILS,
                         row -> new QueueCount.Named(
-                                entry.source(), entry.id(), entry.time(), row.getString(1), row.getString(2)),
+                                message.source(), message.id(), message.time(), row.getString(1), row.getString(2)),
                         subscriber.queue(),
-                        entry.source(),
-                        entry.id(),
-                        entry.id())
+                        message.source(),
+                        message.id(),
+                        message.id())
                 .stream()
                 .findFirst()
-                .orElse(new QueueCount.Named(entry.source(), entry.id(), entry.time(), null, null));
+                .orElse(new QueueCount.Named(message.source(), message.id(), message.time(), null, null));
     }
 }

@@ -4,6 +4,7 @@ import dev.tidings.operations.text.Sentences;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +25,16 @@ public final class QueueCount {
     private final Map<Fate, Long> counts = new EnumMap<>(Fate.class);
     private final List<Named> missing = new ArrayList<>();
     private final List<Named> lost = new ArrayList<>();
+    private final List<Named> differing = new ArrayList<>();
+    private final Map<String, Long> lostBySource = new HashMap<>();
+    private final Map<String, Long> unsettled = new HashMap<>();
+    private final Map<String, Long> beforeBinding = new HashMap<>();
+    private final Instant at;
     private long lostCount;
+    private long differingCount;
+    private long uncompared;
+    private long settled;
+    private @Nullable Instant firstOnBroker;
 
     /** A message for people. The inbox has neither type nor subject, so those of a lost one come from the history. */
     public record Named(
@@ -38,6 +48,7 @@ public final class QueueCount {
         this.service = subscriber.service().name();
         this.queue = subscriber.queue();
         this.gaps = gaps;
+        this.at = subscriber.state().at();
     }
 
     void add(Fate fate, long count) {
@@ -45,8 +56,12 @@ public final class QueueCount {
     }
 
     void add(Fate fate, Archived message) {
-        if (fate == Fate.BEFORE_BINDING && message.address().isCommand()) return;
         add(fate, 1);
+        if (fate == Fate.UNRECORDED) unsettled.merge(message.source(), 1L, Long::sum);
+        if (fate == Fate.BEFORE_BINDING) beforeBinding.merge(message.source(), 1L, Long::sum);
+        if ((fate == Fate.ON_BROKER || fate == Fate.QUEUE_LOST)
+                && (firstOnBroker == null || message.createdAt().isBefore(firstOnBroker)))
+            firstOnBroker = message.createdAt();
         if (fate == Fate.MISSING && missing.size() < MOST_NAMED)
             missing.add(new Named(
                     message.source(),
@@ -59,12 +74,53 @@ public final class QueueCount {
     void doubtEarlierEvents() {
         var earlier = counts.remove(Fate.BEFORE_BINDING);
         if (earlier != null) add(Fate.UNRECORDED, earlier);
+        beforeBinding.forEach((source, count) -> unsettled.merge(source, count, Long::sum));
     }
 
     /** @param named null if enough have their names */
-    void addLost(@Nullable Named named) {
+    void addLost(String source, @Nullable Named named) {
         lostCount++;
         if (named != null) lost.add(named);
+        addLoss(source);
+    }
+
+    void addDiffering(String source, Named named) {
+        if (differingCount++ < MOST_NAMED) differing.add(named);
+        addLoss(source);
+    }
+
+    private void addLoss(String source) {
+        lostBySource.merge(source, 1L, Long::sum);
+        unsettled.merge(source, 1L, Long::sum);
+    }
+
+    void addUncompared(String source) {
+        uncompared++;
+        unsettled.merge(source, 1L, Long::sum);
+    }
+
+    void addSettled() {
+        settled++;
+    }
+
+    /** Returns the number of lost and differing messages of a publisher. */
+    long lossesOf(String source) {
+        return lostBySource.getOrDefault(source, 0L);
+    }
+
+    /** Returns by publisher the number of messages that a person can settle. */
+    Map<String, Long> unsettled() {
+        return unsettled;
+    }
+
+    /** Returns the time of the audit in the queue's database. */
+    Instant at() {
+        return at;
+    }
+
+    @Nullable
+    Instant firstOnBroker() {
+        return firstOnBroker;
     }
 
     public String service() {
@@ -95,9 +151,20 @@ public final class QueueCount {
         return List.copyOf(lost);
     }
 
+    /** Returns the number of messages that the publisher has published again with other data, which the queue has skipped. */
+    public long differingCount() {
+        return differingCount;
+    }
+
+    public List<Named> differing() {
+        return List.copyOf(differing);
+    }
+
     /** Returns whether the queue has lost messages, or may have while nobody reads it. */
     public boolean mayNeedRepair() {
-        return counts.containsKey(Fate.MISSING) || counts.containsKey(Fate.UNREAD);
+        return counts.containsKey(Fate.MISSING)
+                || counts.containsKey(Fate.UNREAD)
+                || counts.containsKey(Fate.QUEUE_LOST);
     }
 
     /** Returns a sentence for each thing that the audit cannot know. */
@@ -106,6 +173,10 @@ public final class QueueCount {
         counts.forEach((fate, count) -> {
             if (fate.isIn(Fate.Column.UNKNOWN)) all.add(Sentences.count(count, "message") + ": " + fate.reason() + ".");
         });
+        if (uncompared > 0)
+            all.add(
+                    Sentences.count(uncompared, "message")
+                            + ": handled before a restore of their publisher, which has sent them again. The two copies cannot be compared. Check the data, and run: tidings archive settle.");
         return all;
     }
 
@@ -117,6 +188,8 @@ public final class QueueCount {
             all.add(
                     Sentences.count(earlier, "event")
                             + " from before the queue was bound: not counted. If it had its handler before a restore, repair it with --since.");
+        if (settled > 0)
+            all.add(Sentences.count(settled, "message") + " that their publisher has lost: settled by a person.");
         return all;
     }
 
@@ -126,9 +199,11 @@ public final class QueueCount {
             json.put(
                     column == Fate.Column.UNDER_WAY ? "underWay" : column.name().toLowerCase(Locale.ROOT), of(column));
         json.put("lostByPublisher", lostCount).put("beforeBinding", counts.getOrDefault(Fate.BEFORE_BINDING, 0L));
+        json.put("differing", differingCount).put("settled", settled);
         doubts().forEach(json.putArray("doubts")::add);
         addAll(json.putArray("missingMessages"), missing);
         addAll(json.putArray("lostMessages"), lost);
+        addAll(json.putArray("differingMessages"), differing);
         return json;
     }
 

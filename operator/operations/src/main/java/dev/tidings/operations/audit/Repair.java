@@ -7,9 +7,11 @@ import dev.tidings.operations.Action;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.audit.RepairPlan.Choice;
 import dev.tidings.operations.services.Answers;
+import dev.tidings.operations.text.Sentences;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,6 +50,9 @@ public final class Repair {
     private Archived.@Nullable Key endOfRound;
     private @Nullable Instant lastWithRandomIds;
     private @Nullable Instant lastForgotten;
+    private @Nullable Instant firstGiven;
+    private @Nullable Fate withoutWay;
+    private FirstRuns firstRuns;
 
     /** Order holds for the messages of one publisher with one subject. */
     private record Line(Archive archive, @Nullable String subject) {
@@ -66,6 +71,7 @@ public final class Repair {
         this.landscape = landscape;
         this.subscriber = subscriber;
         this.since = since;
+        this.firstRuns = FirstRuns.none(subscriber);
     }
 
     /**
@@ -81,12 +87,14 @@ public final class Repair {
             var outage = services.outages().getFirst();
             throw new RepairRefusal("No data from " + outage.about() + ": " + outage.reason() + ". " + outage.remedy());
         }
-        var found = find(new Landscape(services.values()), service, queue);
+        var found = find(new Landscape(services.values(), services.unreadable()), service, queue);
         for (long millis : found.service().query(UNTIL_PAUSED, row -> row.getLong(1), queue))
             Thread.sleep(Math.clamp(millis, 0, 6_000));
-        var landscape = new Landscape(services.values());
+        var landscape = new Landscape(services.values(), services.unreadable());
         var repair = new Repair(landscape, find(landscape, service, queue), since);
         repair.survey();
+        repair.requireWay();
+        if (repair.firstGiven != null) repair.firstRuns = FirstRuns.of(landscape, repair.subscriber, repair.firstGiven);
         return repair;
     }
 
@@ -112,7 +120,19 @@ public final class Repair {
     }
 
     public RepairPlan plan() {
-        return RepairPlan.of(subscriber, counts, overtakers.size(), gaps);
+        var notes = new ArrayList<>(gaps);
+        if (counts.containsKey(Choice.HISTORY) && subscriber.isBoundByOthers())
+            notes.add(
+                    "Tidings is not known to have made the bindings of this queue. Check that they are as wide as its service declares.");
+        notes.addAll(firstRuns.sentences());
+        return RepairPlan.of(subscriber, counts, overtakers.size(), notes);
+    }
+
+    private void requireWay() {
+        if (withoutWay != null && plan().messages() == 0)
+            throw new RepairRefusal("Nobody knows whether the broker would have given "
+                    + Sentences.count(counts.getOrDefault(Choice.NO_WAY, 0L), "message") + " to " + subscriber.queue()
+                    + ": " + withoutWay.reason() + ".");
     }
 
     private void survey() throws SQLException {
@@ -150,15 +170,14 @@ public final class Repair {
         var messages = new MergedArchives(
                 landscape.archives(), since == null || subscriber.state().isOrdered() ? Instant.EPOCH : since);
         for (var page = messages.next(); !page.isEmpty(); page = messages.next()) {
-            var own = page.stream()
-                    .filter(each -> each.isPromised() && subscriber.gets(each.address()))
-                    .toList();
-            var fates = subscriber.fatesOf(own).iterator();
+            var own = landscape.meantFor(
+                    subscriber, page.stream().filter(Archived::isPromised).toList());
+            var fates = landscape.fatesOf(subscriber, own).iterator();
             for (var message : own) {
                 var fate = fates.next();
                 if (fate == Fate.BEFORE_BINDING
                         && (message.address().isCommand() || (since != null && !isChosen(message)))) continue;
-                var choice = choose(message, fate);
+                var choice = choose(message, checked(message, fate));
                 if (choice != null && isOrdered(message)) {
                     if (choice.isGiven && (awaited.size() == MOST_SUBJECTS || awaited.contains(Line.of(message))))
                         choice = Choice.BEHIND;
@@ -176,20 +195,39 @@ public final class Repair {
         return since != null && !message.createdAt().isBefore(since);
     }
 
+    /** A queue that is new has no evidence of its bindings, so a person who asks for its history must vouch for them. */
+    private Fate checked(Archived message, Fate fate) throws SQLException {
+        if (fate != Fate.BEFORE_BINDING && fate != Fate.UNRECORDED) return fate;
+        var way = landscape.way(message.archive(), subscriber);
+        if (since == null) return fate;
+        if (way.broker() != Way.Broker.SAME) return Fate.UNKNOWN_BROKER;
+        return message.address().exchange().isEmpty()
+                        || way.mayCarry(message)
+                        || subscriber
+                                .state()
+                                .boundSince()
+                                .isBefore(subscriber.state().at())
+                ? fate
+                : Fate.UNKNOWN_BINDING;
+    }
+
     private @Nullable Choice choose(Archived message, Fate fate) {
         var choice = switch (fate) {
             case HANDLED, PARKED, DISCARDED, STORED -> null;
             case MISSING -> Choice.MISSING;
-            case ON_BROKER, UNREAD -> subscriber.state().isRunning() ? Choice.UNDER_WAY : Choice.UNREAD;
+            case ON_BROKER, UNREAD, QUEUE_LOST -> subscriber.state().isRunning() ? Choice.UNDER_WAY : Choice.UNREAD;
             case BEFORE_BINDING, UNRECORDED, UNWATCHED -> since == null ? Choice.UNBOUND : Choice.HISTORY;
             case FORGOTTEN, NO_INBOX, NO_ARCHIVE -> Choice.UNKNOWN;
+            case UNKNOWN_BROKER, UNKNOWN_BINDING -> Choice.NO_WAY;
         };
         if (choice == null) return null;
         if (since != null && !isChosen(message)) return Choice.EARLIER;
         if (since != null && fate == Fate.FORGOTTEN) lastForgotten = message.createdAt();
+        if (choice == Choice.NO_WAY) withoutWay = fate;
         if (!choice.isGiven) return choice;
         if (message.bytes() < 0) return Choice.NO_BODY;
         if (subscriber.hadRandomIds(message)) lastWithRandomIds = message.createdAt();
+        if (firstGiven == null) firstGiven = message.createdAt();
         return choice;
     }
 
@@ -208,7 +246,8 @@ public final class Repair {
                 since,
                 new Action(
                         who, "repair", "queue " + subscriber.queue() + (since == null ? "" : " since " + since), why),
-                progress);
+                progress,
+                firstRuns);
         for (long before = -1; plan().messages() > 0 && writer.stored() > before; ) {
             before = writer.stored();
             var end = endOfRound;

@@ -26,6 +26,9 @@ public record RepairPlan(String service, String queue, long messages, List<Strin
                 "left out, because they are from before the queue was known to be bound. A time in --since includes them"),
         EARLIER(false, "left out, because they are from before the chosen time"),
         UNKNOWN(false, "left out, because nobody knows whether they took effect"),
+        NO_WAY(
+                false,
+                "left out, because nobody knows whether the broker would have given them to this queue. The audit says why"),
         NO_BODY(false, "left out, because the archive does not have their bodies. Correct the data by hand"),
         BEHIND(
                 false,
@@ -55,10 +58,10 @@ public record RepairPlan(String service, String queue, long messages, List<Strin
         sentences.addAll(gaps);
         if (given > 0 && subscriber.state().takesLists())
             sentences.add(
-                    "This queue has a handler for lists, whose messages have no stable ids. If it has published before a restore, the next service gets its messages twice.");
+                    "Tidings cannot vouch for the handler for lists of this queue, whose messages have no stable ids. If it has published before a restore, the next service gets its messages twice.");
         if (given > 0)
             sentences.add(
-                    "After a restore, handlers run a second time. They repeat calls to other systems, such as mails, and messages from transactions of their own, such as REQUIRES_NEW. If a handler now finds other data, its messages can differ from those that the next service has got.");
+                    "After a restore, handlers run a second time. They repeat calls to other systems, such as mails.");
         return new RepairPlan(subscriber.service().name(), subscriber.queue(), given, List.copyOf(sentences));
     }
 

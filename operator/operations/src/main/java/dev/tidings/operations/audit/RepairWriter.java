@@ -2,6 +2,8 @@ package dev.tidings.operations.audit;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.tidings.MessageProperties;
+import dev.tidings.internal.run.FirstRun;
 import dev.tidings.internal.text.OrderKey;
 import dev.tidings.operations.Action;
 import dev.tidings.operations.ByIndex;
@@ -83,6 +85,7 @@ final class RepairWriter {
     private final @Nullable Instant since;
     private final Action action;
     private final LongConsumer progress;
+    private final FirstRuns firstRuns;
 
     /** With whether each is overtaken. */
     private final SequencedMap<Archived, Boolean> waiting = new LinkedHashMap<>();
@@ -99,7 +102,9 @@ final class RepairWriter {
             @Nullable String line,
             boolean isOvertaken) {}
 
-    RepairWriter(Subscriber subscriber, @Nullable Instant since, Action action, LongConsumer progress) {
+    RepairWriter(
+            Subscriber subscriber, @Nullable Instant since, Action action, LongConsumer progress, FirstRuns firstRuns) {
+        this.firstRuns = firstRuns;
         this.subscriber = subscriber;
         this.since = since;
         this.action = action;
@@ -221,6 +226,15 @@ final class RepairWriter {
         return count;
     }
 
+    private MessageProperties withFirstRun(Copy copy) {
+        var properties = copy.message().properties();
+        var first = firstRuns.of(copy.archived());
+        if (first == null) return properties;
+        var headers = new HashMap<>(properties.headers());
+        headers.put(FirstRun.HEADER, first.text());
+        return properties.headers(headers);
+    }
+
     private void bind(PreparedStatement statement, Copy copy) throws SQLException {
         var message = copy.message();
         int i = 0;
@@ -229,7 +243,7 @@ final class RepairWriter {
         statement.setString(++i, message.properties().correlationId());
         statement.setString(++i, message.exchange());
         statement.setString(++i, message.routingKey());
-        statement.setString(++i, StoredProperties.write(message.properties()));
+        statement.setString(++i, StoredProperties.write(withFirstRun(copy)));
         statement.setBytes(++i, message.body());
         statement.setString(++i, subscriber.queue());
         statement.setString(++i, copy.archived().source());

@@ -64,7 +64,7 @@ final class SchemaChecks {
             case QUEUE_PAUSED -> List.of(pauses);
             case PROJECTION_PARKED, PROJECTION_BEHIND, PROJECTION_STOPPED, APPEND_OPEN -> List.of(projections);
             case JOB_STALLED -> List.of(jobs);
-            case MESSAGES_MISSING -> List.of(missing);
+            case MESSAGES_MISSING, CHANGES_LOST -> List.of(missing);
             case TOPOLOGY_LOST, EVENTS_UNROUTED -> List.of(vanished);
             case QUEUE_LATE,
                     OVER_AGE_BUDGET,

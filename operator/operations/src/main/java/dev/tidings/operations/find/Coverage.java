@@ -7,14 +7,24 @@ import java.util.List;
  * Says in sentences where a search has looked, and where it could not. No sentence depends on a body.
  *
  * @param services those that have answered
+ * @param withArchive those with archived messages that the role may read
  */
-public record Coverage(Search.Query query, List<String> services, List<String> withoutHistory) {
+public record Coverage(
+        Search.Query query, List<String> services, List<String> withoutHistory, List<String> withArchive) {
 
     public static final String NOT_FAILED =
             "No failed message shows this text. The message may have been handled, or may still wait in its queue.";
 
     public static final String HANDLED =
-            "Tidings keeps no body of a message that was handled. To find such a message, search for its id or its subject, such as the id of the user or the order.";
+            "Tidings keeps no body of a message that was handled. To find such a message, search for its id or its subject, such as the id of the user or the order. With tidings.store.archive, it keeps the bodies that it sends.";
+
+    /** Says whether a message that was handled could have been found. */
+    public String aboutHandled() {
+        return withArchive.isEmpty()
+                ? HANDLED
+                : "Of messages that were handled, the search reads only those in the archives of "
+                        + String.join(", ", withArchive) + ".";
+    }
 
     public List<String> searched() {
         if (services.isEmpty()) return List.of();
@@ -27,6 +37,9 @@ public record Coverage(Search.Query query, List<String> services, List<String> w
                                 : " and errors."));
         lines.add("Sagas: ids, keys, names" + (query.readsBodies() ? ", reasons and states." : " and reasons."));
         lines.add("The last week's history, and streams: the beginnings of ids and subjects.");
+        if (!withArchive.isEmpty())
+            lines.add("The archives of " + String.join(", ", withArchive) + ": ids, subjects"
+                    + (query.readsBodies() ? ", types and bodies." : " and types."));
         lines.add("The names of queues and types.");
         return lines;
     }
@@ -43,7 +56,8 @@ public record Coverage(Search.Query query, List<String> services, List<String> w
         if (!withoutHistory.isEmpty())
             lines.add("Handled messages of " + String.join(", ", withoutHistory)
                     + ": there is no history. To record it, set tidings.store.history=true.");
-        lines.add("The bodies of handled messages, messages in the broker's queues, and the data of stored events.");
+        lines.add("The bodies of handled messages" + (withArchive.isEmpty() ? "" : " that no archive has")
+                + ", messages in the broker's queues, and the data of stored events.");
         return lines;
     }
 }

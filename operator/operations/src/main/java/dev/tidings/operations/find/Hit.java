@@ -123,7 +123,8 @@ public record Hit(
         return switch (place) {
             case HISTORY -> Arrays.asList(place, id);
             case TYPES -> Arrays.asList(place, type);
-            case QUEUES, FAILED, OUTBOX, SCHEDULED, SAGAS, STREAMS -> Arrays.asList(place, service, number, id, queue);
+            case QUEUES, FAILED, OUTBOX, SCHEDULED, SAGAS, STREAMS, ARCHIVE ->
+                Arrays.asList(place, service, number, id, queue);
         };
     }
 
@@ -150,6 +151,7 @@ public record Hit(
             case SCHEDULED -> "scheduled";
             case SAGAS -> String.valueOf(state).toLowerCase(Locale.ROOT) + " saga";
             case HISTORY -> "in the history";
+            case ARCHIVE -> "in the archive";
             case STREAMS -> "stream";
             case QUEUES -> "queue";
             case TYPES -> "type";

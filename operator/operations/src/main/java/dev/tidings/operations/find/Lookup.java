@@ -106,6 +106,7 @@ final class Lookup {
                         byPrefix(
                                 "unhandled", "subject", QUEUES, "queue = g.value and blocks and state <> 'DISCARDED'"));
             case OUTBOX -> List.of(byPrefix("outbox", "message_id", "(select)", "must_route"));
+            case ARCHIVE -> List.of(byPrefix("archive", "message_id", "(select)", "true"));
             case SCHEDULED -> List.of(bySecondColumn("scheduled", "source", "message_id"));
             case SAGAS -> List.of(SAGAS_BY_ID, bySecondColumn("saga", "name", "key"));
             case HISTORY ->

@@ -11,7 +11,8 @@ public enum Place {
     SCHEDULED("scheduled messages"),
     SAGAS("sagas"),
     HISTORY("messages in the history"),
-    STREAMS("streams");
+    STREAMS("streams"),
+    ARCHIVE("archived messages");
 
     private final String things;
 
@@ -36,6 +37,7 @@ public enum Place {
                 concat(concat_ws(': ', t.reason, t.detail), ' (' || t.exception || ')')""";
             case OUTBOX ->
                 "null, t.message_id, t.correlation_id, t.subject, t.type, null, null, t.created_at, t.reason";
+            case ARCHIVE -> "null, t.message_id, t.correlation_id, t.subject, t.type, null, null, t.sent_at, null";
             case SCHEDULED -> "null, t.message_id, t.correlation_id, t.subject, t.type, null, null, t.time, null";
             case SAGAS -> """
                 null, t.id::text, t.correlation_id, t.key, t.name, null, t.status, t.changed_at, concat_ws(': ', t.reason, t.failure)""";

@@ -47,6 +47,7 @@ final class Scan {
     private boolean isDone;
     private boolean hasFailed;
     private boolean hasMoreIds;
+    private boolean hasRows;
 
     Scan(Service service, Place place, Search.Query query, String position) {
         if (!position.equals(START)
@@ -64,6 +65,7 @@ final class Scan {
         var table = ScannedTable.of(place).orElse(null);
         isDone = table != null && table.isEmpty(bound);
         if (isDone) return;
+        hasRows = true;
         var found = Lookup.in(bound, place, query);
         for (var hit : found.hits()) {
             seen.add(hit.identity());
@@ -116,6 +118,10 @@ final class Scan {
     /** It leaves its start even if the look-up has filled the result, so that a continued search shows other hits. */
     private boolean isFull() {
         return hits.size() >= Search.MOST_HITS && rows > 0;
+    }
+
+    boolean hasRows() {
+        return hasRows;
     }
 
     boolean isOpen() {

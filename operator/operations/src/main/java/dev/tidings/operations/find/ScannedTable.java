@@ -1,6 +1,7 @@
 package dev.tidings.operations.find;
 
 import dev.tidings.operations.Service;
+import dev.tidings.operations.audit.Archive;
 import dev.tidings.operations.find.Hit.Field;
 import java.sql.SQLException;
 import java.util.List;
@@ -78,7 +79,17 @@ record ScannedTable(Place place, String name, Order order, String since, List<Co
                             "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}",
                             "t.id < ?::uuid"),
                     "t.begun_at",
-                    List.of(new Content(Field.SAGA_STATE, "t.state"))));
+                    List.of(new Content(Field.SAGA_STATE, "t.state"))),
+            new ScannedTable(
+                    Place.ARCHIVE,
+                    "archive",
+                    new Order(
+                            "t.created_at desc, t.lane desc, t.id desc",
+                            "trunc(extract(epoch from t.created_at) * 1000000) || '_' || t.lane || '_' || t.id",
+                            "\\d{1,18}_-?\\d{1,4}_[0-8]?\\d{1,18}",
+                            "(t.created_at, t.lane, t.id) < (timestamptz 'epoch' + (? || ' microseconds')::interval, ?::smallint, ?::bigint)"),
+                    "t.created_at",
+                    List.of(BODY)));
 
     /**
      * @param position the expression for a row's position
@@ -118,6 +129,7 @@ record ScannedTable(Place place, String name, Order order, String since, List<Co
 
     /** Most of these tables are empty, and this question costs less than the plans of a look-up and a slice. */
     boolean isEmpty(Service bound) throws SQLException {
+        if (place == Place.ARCHIVE && !Archive.mayRead(bound, name)) return true;
         return bound.query("select true from {schema}." + name + " t order by " + order.by() + " limit 1", row -> true)
                 .isEmpty();
     }

@@ -49,6 +49,7 @@ public final class Search {
     private final List<Scan> scans = new ArrayList<>();
     private final List<String> answering = new ArrayList<>();
     private final List<String> withoutHistory = new ArrayList<>();
+    private final List<String> withArchive = new ArrayList<>();
     private final long began = System.nanoTime();
 
     /**
@@ -106,6 +107,7 @@ public final class Search {
     private void lookUp(Scan scan, Service bound) throws SQLException {
         scan.lookUp(bound);
         if (scan.place == Place.HISTORY && !TraceSearch.hasHistory(bound)) withoutHistory.add(bound.name());
+        if (scan.place == Place.ARCHIVE && scan.hasRows()) withArchive.add(bound.name());
     }
 
     private interface Step {
@@ -170,6 +172,6 @@ public final class Search {
                 hits,
                 story.orElse(null),
                 scans.stream().flatMap(scan -> scan.stop().stream()).toList(),
-                new Coverage(query, List.copyOf(answering), List.copyOf(withoutHistory)));
+                new Coverage(query, List.copyOf(answering), List.copyOf(withoutHistory), List.copyOf(withArchive)));
     }
 }

@@ -23,12 +23,17 @@ public final class Database {
 
     private static final Duration FRESH = Duration.ofSeconds(5);
 
+    private static final String UNREADABLE = """
+        select n.nspname from pg_class c join pg_namespace n on n.oid = c.relnamespace
+         where c.relname = 'outbox_lane' and c.relkind = 'r' and not has_schema_privilege(n.oid, 'usage') order by 1""";
+
     private final String name;
     private final TwoConnections source;
     private final List<String> chosen;
     private final UnaryOperator<String> withoutSecrets;
     private volatile @Nullable Look last;
     private volatile List<String> queueSchemas = List.of();
+    private volatile List<String> unreadable = List.of();
 
     /** A reason why the tables of a schema cannot be used. */
     record Flaw(String reason, String remedy) {}
@@ -63,6 +68,11 @@ public final class Database {
         return look == null ? List.of() : look.schemas();
     }
 
+    /** Names the schemas of the last look that the role may not use. */
+    List<String> unreadable() {
+        return unreadable;
+    }
+
     List<String> chosen() {
         return chosen;
     }
@@ -90,8 +100,13 @@ public final class Database {
             var schemas = new ArrayList<Schema>();
             for (var schema : chosen.isEmpty() ? StoreInspection.schemas(source) : chosen)
                 schemas.add(new Schema(schema, flawOf(StoreInspection.of(source, schema)), applicationOf(schema)));
+            if (chosen.isEmpty())
+                unreadable = new Service(name, source, "public")
+                        .query(UNREADABLE, row -> "the schema " + row.getString(1) + " of the " + about());
             last = new Look(List.copyOf(schemas), System.nanoTime());
             return null;
+        } catch (SQLException e) {
+            return outage(about(), e);
         } catch (TidingsException e) {
             return outage(about(), cause(e));
         }

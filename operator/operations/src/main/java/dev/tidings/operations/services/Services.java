@@ -160,7 +160,12 @@ public final class Services implements AutoCloseable {
             outages.addAll(each.outages());
         }
         outages.addAll(round.late());
-        return new Answers<>(answers, outages);
+        return new Answers<>(
+                answers,
+                outages,
+                looked.sound().stream()
+                        .flatMap(each -> each.unreadable().stream())
+                        .toList());
     }
 
     /** Asks one of these services, and reports a failure as {@link #ask(Question)} does. */

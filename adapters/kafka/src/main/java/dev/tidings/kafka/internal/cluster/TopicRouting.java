@@ -2,12 +2,14 @@ package dev.tidings.kafka.internal.cluster;
 
 import dev.tidings.internal.ports.Routing;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.kafka.internal.client.Calls;
 import dev.tidings.kafka.internal.registry.Registry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Tells from the registry whether a queue of Tidings reads an event. Other consumers are unknown. Thread-safe. */
@@ -41,6 +43,20 @@ public final class TopicRouting implements Routing {
         if (patterns.all().contains(routingKey)) return Reach.QUEUE;
         for (var pattern : patterns.all()) if (Registry.matches(pattern, routingKey)) return Reach.QUEUE;
         return Reach.NO_QUEUE;
+    }
+
+    /** Images of Kafka come with a fixed id of the cluster, but the id of a topic is random. */
+    @Override
+    public @Nullable Identity identity() {
+        try {
+            var registry = cluster.topics().known(cluster.layout().registry().name());
+            if (registry == null || !cluster.registryLog().isShared()) return null;
+            return new Identity(
+                    "kafka " + Calls.answer(cluster.admin().describeCluster().clusterId()), registry.id());
+        } catch (KafkaException | IllegalStateException e) {
+            LoggerFactory.getLogger(KafkaBroker.class).debug("id of the cluster not read: {}", e.toString());
+            return null;
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.tidings.deadletter.DeadLetterGroup;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.internal.deadletter.UnhandledViews.ContentRow;
 import dev.tidings.internal.deadletter.UnhandledViews.GroupRow;
+import dev.tidings.internal.run.FirstRun;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
@@ -42,6 +43,10 @@ public final class PostgresDeadLetters implements DeadLetterRecords {
 
     private static final String NOW = "select clock_timestamp() as now";
 
+    /** The person accepts that a repaired message has another result than at first. */
+    private static final String ACCEPTED = """
+        case when reason = '%s' then jsonb_set(properties, '{headers,%s}', '""') else properties end""".formatted(FirstRun.DIFFERS, FirstRun.HEADER);
+
     /**
      * Skips locked rows, because somebody else is changing them. The ids are an array, so that the planner uses the
      * key. A replayed message keeps its place in the order of its subject.
@@ -49,17 +54,17 @@ public final class PostgresDeadLetters implements DeadLetterRecords {
     private static final String REPLAY = """
         update {schema}.unhandled
            set state = 'RETRY', due_at = clock_timestamp(), attempts = 0, ended = 0, awaits_version_since = null,
-               replays = replays + 1, replay = ?
+               replays = replays + 1, replay = ?, properties = {accepted}
          where id = any(array(select id from {schema}.unhandled where state = 'DEAD' and id > ? and {filter}
                                order by id limit ? for update skip locked))
-        returning id""";
+        returning id""".replace("{accepted}", ACCEPTED);
 
     private static final String REPLAY_ONE = """
         update {schema}.unhandled
            set state = 'RETRY', due_at = clock_timestamp(), attempts = 0, ended = 0, awaits_version_since = null,
-               replays = replays + 1, replay = ?,
+               replays = replays + 1, replay = ?, properties = {accepted},
                edited_body = coalesce(?, edited_body)
-         where id = ? and state = 'DEAD'""";
+         where id = ? and state = 'DEAD'""".replace("{accepted}", ACCEPTED);
 
     private static final String FAILED_AGAIN = """
         select count(*) from {schema}.unhandled where replay = ? and (state = 'DEAD' or ended > 0)""";

@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.inbox;
 
+import dev.tidings.internal.ports.MarkingInbox;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
@@ -7,7 +8,6 @@ import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import dev.tidings.spi.store.DeduplicationResult;
-import dev.tidings.spi.store.Inbox;
 import dev.tidings.spi.store.InboxKey;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -22,7 +22,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLState;
 
 /** The inbox: one partition for each day of the messages' own times. */
-public final class PostgresInbox implements Inbox {
+public final class PostgresInbox implements MarkingInbox {
 
     /** The error of an insert that waited for {@code inbox_rest} while its day got a partition. */
     private static final String MEANWHILE_ANOTHER_PARTITION = "23514";
@@ -46,6 +46,10 @@ public final class PostgresInbox implements Inbox {
           from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[]) k(consumer, source, id, time)
          order by k.consumer, k.source, k.id, k.time""";
 
+    private static final String ADD_MARKED = """
+        insert into {schema}.inbox (consumer, source, id, time, run)
+        select * from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[]) order by 1, 2, 3, 4""";
+
     /** A held write lacks this, because a duplicate must keep the commit behind it from running. */
     private static final String UNLESS_KNOWN = " on conflict do nothing";
 
@@ -55,6 +59,7 @@ public final class PostgresInbox implements Inbox {
     private final String lookForAll;
     private final String add;
     private final String addAll;
+    private final String addMarked;
 
     public PostgresInbox(Database database, Schema schema, boolean changesPartitions) {
         this.database = database;
@@ -63,6 +68,7 @@ public final class PostgresInbox implements Inbox {
         this.lookForAll = schema.in(LOOK_FOR_ALL);
         this.add = schema.in(ADD);
         this.addAll = schema.in(ADD_ALL);
+        this.addMarked = schema.in(ADD_MARKED);
     }
 
     @Override
@@ -97,11 +103,24 @@ public final class PostgresInbox implements Inbox {
 
     @Override
     public boolean add(Connection transaction, List<InboxKey> keys) throws SQLException {
+        return addMarked(transaction, keys, Map.of());
+    }
+
+    @Override
+    public boolean addMarked(Connection transaction, List<InboxKey> keys, Map<String, String> marks)
+            throws SQLException {
         var rows = new ArrayList<InboxKey>(keys.size());
         for (var key : keys) rows.addAll(InboxRows.of(key));
-        var insert = rows.size() == 1 ? add : addAll;
-        HeldWrites.Binding binding = (statement, before) ->
-                rows.size() == 1 ? bindOne(statement, before, rows.getFirst()) : bindAll(statement, before, rows);
+        boolean isOne = rows.size() == 1 && marks.isEmpty();
+        var insert = isOne ? add : marks.isEmpty() ? addAll : addMarked;
+        HeldWrites.Binding binding = (statement, before) -> {
+            if (isOne) return bindOne(statement, before, rows.getFirst());
+            int i = bindAll(statement, before, rows);
+            if (!marks.isEmpty())
+                statement.setArray(
+                        ++i, SqlArrays.of(statement.getConnection(), "text", rows, key -> marks.get(key.id())));
+            return i;
+        };
         var held = HeldWrites.of(transaction);
         if (held != null) {
             held.add(insert, binding, () -> "the inbox refused a statement");

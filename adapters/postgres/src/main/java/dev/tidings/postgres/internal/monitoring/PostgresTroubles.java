@@ -27,6 +27,11 @@ public final class PostgresTroubles implements TroubleRecords, StoreInstances {
         select queue, sum(value::bigint)::bigint as messages from {schema}.archive_queue, jsonb_each(missing)
          group by queue having sum(value::bigint) > 0""";
 
+    /** Selects the queues that have got messages which their publishers have lost, as the last audit has counted them. */
+    public static final String LOST = """
+        select queue, sum(messages)::bigint as messages from {schema}.archive_loss
+         where messages > 0 group by queue""";
+
     /** Selects the types that reach no queue any more, with the numbers of their kept and their lost events. */
     public static final String UNROUTED = """
         select type, sum(kept)::bigint as kept, sum(lost)::bigint as lost from {schema}.outbox_route
@@ -34,6 +39,7 @@ public final class PostgresTroubles implements TroubleRecords, StoreInstances {
 
     private static final String FIND = "select code, name, rows, waited, why from {schema}.troubles(?)"
             + " union all select 'messages-missing', queue, messages, null, '' from (" + MISSING + ") m"
+            + " union all select 'changes-lost', queue, messages, null, '' from (" + LOST + ") l"
             + " union all select 'events-unrouted', type, kept + lost, null, '' from (" + UNROUTED + ") u";
 
     /** Skips locked rows, because another instance deletes or renews them. */

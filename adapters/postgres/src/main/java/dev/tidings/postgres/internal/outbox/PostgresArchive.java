@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.Correlation;
 import dev.tidings.internal.ports.ArchiveRecords;
 import dev.tidings.internal.ports.ArchiveSettings;
+import dev.tidings.internal.ports.Routing;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.Schema;
 import dev.tidings.postgres.internal.jdbc.SqlArrays;
@@ -15,9 +16,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The tables {@code archive…} as an instance uses them. A trigger copies the rows of the outbox. */
@@ -25,6 +28,7 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
 
     private static final String REPORT = "select {schema}.archive_report(?, ?, ? * interval '1 ms', ?, ?::jsonb)";
 
+    private static final String LOCATE = "select {schema}.archive_locate(?, ?, ?::jsonb)";
     private static final String UPKEEP = "select {schema}.archive_upkeep()";
 
     private static final String IN_REPAIR = """
@@ -64,6 +68,20 @@ public record PostgresArchive(Database database, Schema schema) implements Archi
                 try (var row = statement.executeQuery()) {
                     return row.next() && row.getBoolean(1);
                 }
+            }
+        });
+    }
+
+    @Override
+    public void locate(Routing.@Nullable Identity broker, Map<String, Boolean> binds) {
+        var rows = JsonNodeFactory.instance.arrayNode();
+        binds.forEach((queue, itself) -> rows.addObject().put("queue", queue).put("binds", itself));
+        database.ask(connection -> {
+            try (var statement = connection.prepareStatement(schema.in(LOCATE))) {
+                statement.setString(1, broker == null ? null : broker.name());
+                statement.setString(2, broker == null ? null : broker.address());
+                statement.setString(3, rows.toString());
+                return statement.execute();
             }
         });
     }

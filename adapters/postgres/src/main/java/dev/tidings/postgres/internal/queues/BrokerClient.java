@@ -152,7 +152,17 @@ public final class BrokerClient implements Broker {
     }
 
     /** By default each service keeps its queues in its own database, where no other service finds them. */
-    private static final class OneDatabase implements Routing {
+    private final class OneDatabase implements Routing {
+
+        @Override
+        public @Nullable Identity identity() {
+            try {
+                return database.call(statements::identity);
+            } catch (SQLException e) {
+                log.debug("identity of the queues not read: {}", e.toString());
+                return null;
+            }
+        }
 
         @Override
         public String advice() {

@@ -3,6 +3,7 @@ package dev.tidings.postgres.internal.queues;
 import dev.tidings.MessageProperties;
 import dev.tidings.Trouble;
 import dev.tidings.internal.ports.KnownTopology;
+import dev.tidings.internal.ports.Routing;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.postgres.PostgresBroker;
@@ -36,6 +37,11 @@ record BrokerStatements(Schema schema) {
          where case kind when 'QUEUE' then not exists (select from {schema}.queue q where q.name = p.name)
                          else not exists (select from {schema}.exchange e where e.name = p.name) end
          order by number""";
+
+    /** A standby has the same numbers. A copy or a dump gets others. */
+    private static final String IDENTITY = """
+        select concat_ws('/', 'postgresql ' || system_identifier, d.oid, '{schema}')
+          from pg_control_system(), pg_database d where d.datname = current_database()""";
 
     private static final Logger log = LoggerFactory.getLogger(PostgresBroker.class);
 
@@ -78,6 +84,14 @@ record BrokerStatements(Schema schema) {
                 texts(bindings, Binding::queue),
                 texts(bindings, Binding::pattern),
                 texts(bindings, BrokerStatements::expressionOf));
+    }
+
+    Routing.Identity identity(Connection connection) throws SQLException {
+        try (var statement = connection.prepareStatement(schema.in(IDENTITY));
+                var row = statement.executeQuery()) {
+            row.next();
+            return new Routing.Identity(row.getString(1), "");
+        }
     }
 
     /** Returns those of the parts that do not exist. */

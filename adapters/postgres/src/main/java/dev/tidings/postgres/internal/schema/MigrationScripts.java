@@ -46,7 +46,8 @@ public final class MigrationScripts {
             "V27__reservations.sql",
             "V28__rows_below_floors.sql",
             "V29__archive.sql",
-            "V30__routes.sql");
+            "V30__routes.sql",
+            "V31__audit_evidence.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -60,7 +60,10 @@ public final class StoreTables {
             "archive_queue",
             "outbox_route",
             "outbox_unrouted",
-            "service_topology");
+            "service_topology",
+            "archive_place",
+            "archive_loss",
+            "archive_outside");
 
     private StoreTables() {}
 }

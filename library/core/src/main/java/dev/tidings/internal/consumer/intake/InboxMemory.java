@@ -4,12 +4,14 @@ import dev.tidings.Message;
 import dev.tidings.internal.inbox.InboxKeeper;
 import dev.tidings.internal.inbox.LinkedInbox;
 import dev.tidings.internal.inbox.SlowestPartition;
+import dev.tidings.internal.run.RunMark;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.InboxKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 
 /** The inbox with its reader and its keeper, which all consumers share. */
@@ -27,7 +29,12 @@ public record InboxMemory(LinkedInbox inbox, SharedInboxQuery looks, InboxKeeper
 
     /** Adds the keys that the inbox lacks. Returns false if it had one of them. */
     public boolean note(Connection transaction, String queue, List<Message<?>> messages) throws SQLException {
-        return inbox.add(
-                transaction, messages.stream().map(each -> keyOf(queue, each)).toList());
+        var marks = new HashMap<String, String>();
+        for (var each : messages) {
+            var mark = RunMark.on(each);
+            if (mark != null) marks.put(each.id(), mark.toString());
+        }
+        return inbox.addMarked(
+                transaction, messages.stream().map(each -> keyOf(queue, each)).toList(), marks);
     }
 }

@@ -18,6 +18,9 @@ import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.ReturnAddress;
 import dev.tidings.internal.recurring.TickTurns;
 import dev.tidings.internal.recurring.TickTurns.Turn;
+import dev.tidings.internal.run.FirstRun;
+import dev.tidings.internal.run.SecondRun;
+import dev.tidings.internal.text.LogText;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.internal.transaction.OwnedTransaction;
 import dev.tidings.internal.transaction.UnitOfWork;
@@ -25,6 +28,7 @@ import dev.tidings.spi.UnknownTypeException;
 import dev.tidings.spi.monitoring.EndedAttempt.Result;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.MessageTracing.HandledMessages;
+import dev.tidings.spi.store.Failure;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -140,9 +144,11 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
         var handler = (MessageHandler<T>) bound.handler().by(attempt.permit(), incoming);
         var isSettled = new AtomicBoolean();
         var swallowed = new AtomicReference<@Nullable Throwable>();
+        var secondRun = secondRunOf(attempt, message);
         try {
             if (intent != null) call(intent, bound, attempt, content, call);
             MessageHandler<T> once = (current, tx) -> {
+                if (secondRun != null) OwnedTransaction.idsOf(tx).compareBy(secondRun);
                 parts.deduplication().deriveIds(tx, message);
                 handler.on(current, tx);
                 var owner = requireNonNull(OwnedTransaction.behind(tx));
@@ -155,10 +161,23 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
         } catch (HandledMeanwhileException | LastWrites.DuplicateException e) {
             parts.deduplication().skipIfHandled(attempt.message(), message);
             return DUPLICATE;
+        } catch (Exception e) {
+            var difference = secondRun == null ? null : secondRun.difference();
+            if (difference == null) throw e;
+            return new AttemptOutcome.Failed(
+                    new Failure(attempt.number(), FirstRun.DIFFERS, LogText.of(difference), null, null, null));
         }
         parts.deduplication().committed(message);
         if (!isSettled.get()) copies.settle(attempt.message());
         return new AttemptOutcome.Done(Result.HANDLED, swallowed.get());
+    }
+
+    /** Returns null unless a repair has stored the message with what is known of its first run. */
+    private static @Nullable SecondRun secondRunOf(Attempt attempt, Message<?> message) {
+        var first = attempt.message().claim() == null
+                ? null
+                : FirstRun.in(attempt.message().incoming().properties());
+        return first == null ? null : new SecondRun(first, message);
     }
 
     /** Fetches the keys before the transaction, so that a handler without SQL holds no connection while it runs. */
