@@ -22,7 +22,7 @@
       <p class="muted">@if(!report.archives().isEmpty())${report.scope()} @endif Audited @template.ui.time(view = view, at = report.at()). ${model.isRunning() ? "Another audit runs." : ""}</p>
     `)</div>
     @if(report.hasUnsettled() && view.mayOperate())
-      <p class="actions">@template.ui.confirm(view = view, id = "settle", action = "audit/settle", button = "Settle", whyRequired = true, title = "Have you dealt with these messages?", content = @`<p>The audit then no longer fails for the messages that their publishers have lost or changed, nor for events from before a binding. Missing messages stay.</p>`)</p>
+      <p class="actions">@template.ui.confirm(view = view, id = "settle", action = "audit/settle", button = "Settle", whyRequired = true, title = "Have you dealt with these messages?", content = @`<p>The audit then no longer fails for the messages that their publishers have lost or changed. Missing messages stay.</p>`)</p>
     @endif
     @if(!report.queues().isEmpty())
       @template.ui.table(label = "Messages by queue", head = @`

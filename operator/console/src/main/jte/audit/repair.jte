@@ -28,7 +28,7 @@
       @template.ui.card(id = "plan", title = "Plan", content = @`
         <p><strong>${plan.headline()}</strong></p>
         @if(!plan.sentences().isEmpty())<ul class="activity-effects">@for(var sentence : plan.sentences())<li>${sentence}</li>@endfor</ul>@endif
-        @if(phase == Phase.PLANNED && plan.messages() > 0 && view.mayOperate())
+        @if(phase == Phase.PLANNED && !plan.isEmpty() && view.mayOperate())
           @template.ui.form(view = view, action = "audit/repair/start", id = "start-form", content = @`
             ${fields}@template.ui.hidden(name = "since", value = request.since())
             <div class="stack">

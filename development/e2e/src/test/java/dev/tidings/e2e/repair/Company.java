@@ -250,6 +250,10 @@ final class Company implements AfterEachCallback {
                 Company.purge(broker, requireNonNull(queue));
         }
 
+        void onBroker(String statement) {
+            new JdbcTemplate(broker).execute(statement);
+        }
+
         void startIfStopped() {
             if (!isRunning) start();
         }

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.e2e.repair.Company.Placed;
 import dev.tidings.e2e.repair.Tenant.Result;
 import dev.tidings.e2e.repair.Tenant.Shape;
 import dev.tidings.operations.audit.Fate.Column;
+import dev.tidings.operations.audit.Settlements;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -185,6 +187,42 @@ class EvidenceTest {
         mails.start();
 
         assertThat(company.audit("mails").of(Column.UNKNOWN)).isEqualTo(3);
+        assertThat(Settlements.settle(company.services(), company.audit(), "ada", "lost orders"))
+                .isZero();
+        assertThat(Settlements.settleNewHandlers(company.services(), company.audit(), "ada", "is new"))
+                .isEqualTo(3);
+        assertThat(company.audit().isProven()).isTrue();
+    }
+
+    @Test
+    @Tag("release-large")
+    void a_routing_key_that_has_stopped_arriving_while_others_go_on_is_not_repaired() throws Exception {
+        var tenant = new Tenant(company, 1_002, new Shape(Result.NOTHING, true, false, false));
+        tenant.billing.onBroker(
+                "insert into tidings_broker.binding select (jsonb_populate_record(b, jsonb_build_object(key, 'sale.us'))).* from tidings_broker.binding b, jsonb_each_text(to_jsonb(b)) where value = 'sale.eu'");
+        tenant.sell(3);
+        company.awaitQuiet();
+        assertThat(tenant.billing.effects()).hasSize(3);
+        tenant.billing.onBroker("delete from tidings_broker.binding b where b::text like '%sale.us%'");
+        tenant.sell(3);
+        company.awaitQuiet();
+        tenant.billing.stop();
+
+        assertThatThrownBy(() -> company.repair("billing")).hasMessageContaining("stopped arriving");
+    }
+
+    @Test
+    @Tag("release-large")
+    void a_message_with_a_time_of_its_own_is_no_second_copy() throws Exception {
+        var shop = company.open("shop", builder -> builder);
+        var earlier = Instant.now();
+        var mails = company.open("mails", noting("mails"));
+        shop.tidings()
+                .inTransaction(tx ->
+                        tx.publish(new Placed("c", 0), PublishOptions.none().time(earlier)));
+        mails.awaitEachOnce(1);
+
+        assertThat(company.audit("mails").doubts()).isEmpty();
     }
 
     @Test

@@ -77,7 +77,7 @@ class GeneratedSystemsTest {
                 + " tenants, named: " + named;
 
         inflict(damage, hit, before, 3 + random.nextInt(4));
-        hit.isLate = true;
+        hit.isLate = damage == Damage.RESTORE;
         checkCounts(audit());
         repairAll();
         for (var each : hit.offices()) each.startIfStopped();

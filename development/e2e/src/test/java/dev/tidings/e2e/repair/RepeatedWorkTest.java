@@ -289,16 +289,14 @@ class RepeatedWorkTest {
     }
 
     @Test
-    void the_follow_up_of_an_old_message_starts_a_saga_whose_services_have_a_shorter_retention() {
+    void the_follow_up_of_an_old_message_starts_a_saga_that_has_a_shorter_retention() {
         var retention = Duration.ofDays(3);
-        var cards =
-                company.open("cards", builder -> builder.retention(retention).subscribe(charging()));
+        var cards = company.open("cards", charging());
         var orders =
                 company.open("orders", builder -> builder.retention(retention).saga(saga()));
         company.open(
                 "intake", Subscription.of("intake").on(Asked.class, (message, tx) -> tx.publish(new Placed("c", 0))));
-        for (var each : List.of(cards, orders))
-            await().until(() -> each.count("saga_participation where step = 'forgotten-before'") == 1);
+        await().until(() -> orders.count("saga_participation where step = 'forgotten-before'") == 1);
         var then = Instant.now().minus(Duration.ofDays(5));
         var id = new UUID(then.toEpochMilli() << 16 | 0x7000, Long.MIN_VALUE).toString();
 

@@ -3,7 +3,6 @@ package dev.tidings.e2e.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
@@ -53,7 +52,7 @@ class SecondRunTest {
 
     @Tag("faults")
     @ParameterizedTest
-    @EnumSource(names = {"INVENTED_SUBJECT", "TYPE_BY_TIME"})
+    @EnumSource(names = {"INVENTED_SUBJECT", "TYPE_BY_TIME", "MORE_LATER"})
     void a_handler_that_publishes_other_messages_rolls_back_and_is_parked_with_both_versions(Result result)
             throws Exception {
         var tenant = restoredAfterFive(result);
@@ -80,6 +79,27 @@ class SecondRunTest {
                 .map(QueueCount.Named::subject)
                 .containsExactlyInAnyOrder("o1002", "o1003", "o1004", "o1005", "o1006");
         assertThat(company.audit().isProven()).isFalse();
+    }
+
+    @Test
+    @Tag("release-large")
+    void a_dead_letter_of_the_backup_that_was_replayed_since_is_compared_too() throws Exception {
+        var tenant = new Tenant(company, 1_000, new Shape(Result.INVENTED_SUBJECT, false, false, false));
+        tenant.isFailing = true;
+        tenant.sell(1);
+        company.awaitQuiet();
+        tenant.billing.backUp();
+        tenant.isFailing = false;
+        tenant.billing.tidings().deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
+        await().until(() -> tenant.books.effects().size() == 1);
+        tenant.billing.restore();
+
+        assertThat(company.operator().run("repair billing --yes").output()).contains("handled once before a restore");
+        tenant.billing.start();
+        tenant.billing.tidings().deadLetters().replay(UnhandledFilter.ALL, ReplayPace.DEFAULT);
+
+        await().until(() -> tenant.billing.count(PARKED) == 1);
+        assertThat(tenant.books.effects()).hasSize(1);
     }
 
     @Test
@@ -142,9 +162,7 @@ class SecondRunTest {
                                 Placed.class,
                                 (message, tx) -> billing.tidings()
                                         .publisher()
-                                        .publish(
-                                                new Billed("c", message.data().number()),
-                                                PublishOptions.none().correlation(message.correlation())))));
+                                        .publish(new Billed("c", message.data().number())))));
         billing.backUp();
         shop.place(0, 3);
         books.awaitEachOnce(3);

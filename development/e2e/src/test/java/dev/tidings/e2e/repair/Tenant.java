@@ -35,6 +35,8 @@ final class Tenant {
     /** Billing accepts only fresh orders, if its result depends on the time. */
     volatile boolean isLate;
 
+    volatile boolean isFailing;
+
     private final Shape shape;
     private int next;
 
@@ -44,7 +46,8 @@ final class Tenant {
         SAME_SUBJECT,
         INVENTED_SUBJECT,
         DATA_BY_TIME,
-        TYPE_BY_TIME
+        TYPE_BY_TIME,
+        MORE_LATER
     }
 
     /** @param isHandBound whether billing's queue gets only European orders, although it declares all */
@@ -78,7 +81,9 @@ final class Tenant {
         billing = company.found("billing", broker, own -> shape.isHandBound() ? new HandBound(own, "sale.eu") : own);
         billing.deploy(builder -> builder.archive(Company.WEEK)
                 .types(Issued.class, Refused.class)
-                .subscribe(Subscription.of("billing").on(Sold.class, this::bill)));
+                .subscribe(Subscription.of("billing")
+                        .deadLetterOn(IllegalArgumentException.class)
+                        .on(Sold.class, this::bill)));
         cards = shape.hasCommands() ? company.found("cards", broker, UnaryOperator.identity()) : null;
         if (cards != null)
             cards.deploy(builder -> builder.archive(Company.WEEK)
@@ -91,11 +96,15 @@ final class Tenant {
     }
 
     private void bill(Message<Sold> message, Transaction tx) throws SQLException {
+        if (isFailing) throw new IllegalArgumentException("no tax rate");
         var sold = message.data();
         boolean rejects = isLate && shape.result().name().endsWith("BY_TIME");
         note(tx, rejects ? -sold.number() : sold.number());
         switch (shape.result()) {
             case NOTHING -> {}
+            case MORE_LATER -> {
+                for (int i = isLate ? 2 : 1; i > 0; i--) tx.publish(new Issued(sold.order(), sold.number()));
+            }
             case SAME_SUBJECT -> tx.publish(new Issued(sold.order(), sold.number()));
             case INVENTED_SUBJECT -> tx.publish(new Issued(UUID.randomUUID().toString(), sold.number()));
             case DATA_BY_TIME -> tx.publish(new Issued(sold.order(), rejects ? -sold.number() : sold.number()));

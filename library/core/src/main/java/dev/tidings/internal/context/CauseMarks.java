@@ -25,7 +25,15 @@ public final class CauseMarks {
     /** The latest last; null for none. */
     private static final ThreadLocal<@Nullable List<String>> CURRENT = new ThreadLocal<>();
 
+    /** The id of the message that the thread handles; null for none, and for a list. */
+    private static final ThreadLocal<@Nullable String> CAUSE = new ThreadLocal<>();
+
     private CauseMarks() {}
+
+    /** Returns the id of the handled message, also in work after its commit, which has no correlation. */
+    public static @Nullable String cause() {
+        return CAUSE.get();
+    }
 
     public static String markOf(String handler) {
         var checksum = new CRC32();
@@ -37,11 +45,14 @@ public final class CauseMarks {
     public static <R extends @Nullable Object> R around(List<? extends Message<?>> causes, Callable<R> work)
             throws Exception {
         var outer = CURRENT.get();
+        var outerCause = CAUSE.get();
         try {
+            CAUSE.set(causes.size() == 1 ? causes.getFirst().id() : null);
             for (var cause : causes) on(cause).forEach(CauseMarks::add);
             return work.call();
         } finally {
             CURRENT.set(outer);
+            CAUSE.set(outerCause);
         }
     }
 

@@ -107,6 +107,7 @@ public final class MessageFactory {
                 || type.kind() == MessageType.Kind.REPLY
                 || options.extensions().size() >= AttributeRules.MOST_EXTENSIONS) return options;
         var cause = options.correlation() == null ? null : options.correlation().causationId();
+        if (cause == null) cause = CauseMarks.cause();
         var work = stable == null ? null : stable.work();
         if (work == null && cause == null && options.id() == null) return options;
         if (work == null) work = options.id() == null ? RunMark.RANDOM_ID : RunMark.CHOSEN_ID;

@@ -58,11 +58,6 @@ public final class StableIds {
                     message.id(), List.of("message", reader, message.source().toString()), false);
         }
 
-        /** Returns the same work, with ids that no retention refuses. */
-        public Origin late() {
-            return new Origin(cause, names, true);
-        }
-
         /** A new projection reads events of any age. */
         public static Origin ofEvent(String projection, Message<?> event) {
             return new Origin(

@@ -9,9 +9,11 @@ import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.Date;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,10 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class DataHash {
 
-    /** Bounds the work for an object that refers to itself. */
+    private static final int DEEPEST = 50;
     private static final int MOST_VALUES = 100_000;
 
-    private static final int DEEPEST = 50;
+    /** The marks of a field that no mapper writes. Core does not know Jackson's classes. */
+    private static final Set<String> UNWRITTEN = Set.of("JsonIgnore", "JsonBackReference");
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
@@ -40,6 +43,9 @@ final class DataHash {
                     if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
                             && !field.isSynthetic()
                             && !field.isAnnotationPresent(Personal.class)
+                            && Arrays.stream(field.getAnnotations())
+                                    .noneMatch(mark -> UNWRITTEN.contains(
+                                            mark.annotationType().getSimpleName()))
                             && !isPersonalComponent(field)
                             && field.trySetAccessible()) fields.add(field);
             fields.sort(Comparator.comparing(Field::getName));
@@ -47,12 +53,15 @@ final class DataHash {
         }
     };
 
+    /** The objects on the way to the present value, because they may refer to each other. */
+    private final Set<Object> open = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private int values;
 
     private DataHash() {}
 
     static long of(Object data) {
-        return RunMark.hash(new DataHash().textOf(data, 0));
+        return new DataHash().hashOf(data);
     }
 
     private static boolean isOfJdk(Class<?> type) {
@@ -67,19 +76,40 @@ final class DataHash {
         return false;
     }
 
-    private String textOf(@Nullable Object value, int depth) {
-        if (value == null || depth > DEEPEST || ++values > MOST_VALUES) return "";
-        return switch (value) {
-            case CharSequence text -> text.length() + ":" + text;
-            case Enum<?> constant -> constant.name();
-            case Date date -> Long.toString(date.getTime());
-            case byte[] bytes -> Integer.toString(Arrays.hashCode(bytes));
-            case Optional<?> optional -> textOf(optional.orElse(null), depth + 1);
-            case Map<?, ?> map -> join(map.entrySet(), true, depth);
-            case Map.Entry<?, ?> entry -> textOf(entry.getKey(), depth + 1) + "=" + textOf(entry.getValue(), depth + 1);
-            case Collection<?> all -> join(all, all instanceof Set, depth);
-            default -> isPlain(value) ? value.toString() : join(partsOf(value), false, depth);
-        };
+    /** A value that cannot be read, like a lazy collection, must not fail the publish. */
+    private long hashOf(@Nullable Object value) {
+        if (value == null || open.size() > DEEPEST || ++values > MOST_VALUES || !open.add(value)) return 0;
+        try {
+            return switch (value) {
+                case CharSequence text -> hashOfText(text);
+                case Enum<?> constant -> hashOfText(constant.name());
+                case Date date -> date.getTime();
+                case byte[] bytes -> Arrays.hashCode(bytes);
+                case Optional<?> optional -> hashOf(optional.orElse(null));
+                case Map<?, ?> map -> join(map.entrySet(), true);
+                case Map.Entry<?, ?> entry -> mix(mix(hashOf(entry.getKey())) + hashOf(entry.getValue()));
+                case Collection<?> all -> join(all, all instanceof Set);
+                default -> isPlain(value) ? hashOfText(value.toString()) : join(partsOf(value), false);
+            };
+        } catch (RuntimeException e) {
+            return 0;
+        } finally {
+            open.remove(value);
+        }
+    }
+
+    private static long hashOfText(CharSequence text) {
+        long hash = text.length();
+        for (int i = 0; i < text.length(); i++) hash = mix(hash + text.charAt(i));
+        return hash;
+    }
+
+    /** Lets each bit change all others, by the last step of SplitMix64. */
+    private static long mix(long value) {
+        long hash = value + 0x9e3779b97f4a7c15L;
+        hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
+        hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
+        return hash ^ (hash >>> 31);
     }
 
     private static boolean isPlain(Object value) {
@@ -109,10 +139,9 @@ final class DataHash {
         return parts;
     }
 
-    private String join(Collection<?> all, boolean hasNoOrder, int depth) {
-        var texts = new ArrayList<String>(all.size());
-        for (var each : all) texts.add(textOf(each, depth + 1));
-        if (hasNoOrder) texts.sort(null);
-        return "[" + String.join(",", texts) + "]";
+    private long join(Collection<?> all, boolean hasNoOrder) {
+        long hash = 1;
+        for (var each : all) hash = hasNoOrder ? hash + mix(hashOf(each)) : mix(hash + hashOf(each));
+        return mix(hash);
     }
 }

@@ -26,7 +26,7 @@ public record FirstRun(List<FollowUp> followUps) {
     /**
      * @param id empty if the queue is behind, so that it may still get any message
      * @param mark null if an earlier release has published or handled it
-     * @param types those that the queue gets, unless there is a mark. An empty one stands for all
+     * @param types those that the queue gets. An empty one stands for all
      */
     public record FollowUp(
             String queue, String id, @Nullable RunMark mark, List<String> types) {

@@ -92,7 +92,7 @@ public record RunMark(String cause, String work, String data) {
         return HexFormat.of().toHexDigits(hash, digits);
     }
 
-    static long hash(String text) {
+    private static long hash(String text) {
         try {
             return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)))
                     .getLong();

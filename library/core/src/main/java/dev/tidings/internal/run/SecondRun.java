@@ -69,7 +69,11 @@ public final class SecondRun {
                 .findAny();
         if (again.isPresent()) {
             var now = RunMark.on(again.get());
-            return mark == null || now == null || now.data().equals(mark.data()) ? null : has + " with other data";
+            if (mark == null || now == null) return null;
+            if (!now.data().equals(mark.data())) return has + " with other data";
+            return newFor(got, false)
+                    .map(more -> has + ", but not " + more.id())
+                    .orElse(null);
         }
         if (mark != null) return works.contains(mark.work()) ? has : null;
         if (!got.id().isEmpty()) return newFor(got, false).isPresent() ? has : null;

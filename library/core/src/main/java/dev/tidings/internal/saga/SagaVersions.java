@@ -12,13 +12,11 @@ import dev.tidings.internal.handler.NothingToUndo;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.publish.StableIds;
 import dev.tidings.internal.publish.TimeOrderedIds;
-import dev.tidings.internal.run.RunMark;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.saga.Saga;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.SagaStore;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -45,9 +43,6 @@ final class SagaVersions {
 
     /** Batches wait only for the database. More threads would make them smaller, and then wait for connections. */
     private static final int BATCHES_AT_ONCE = 4;
-
-    /** Half of the shortest retention. */
-    private static final Duration LATE_AFTER = Duration.ofHours(12);
 
     private final String name;
     private final SagaStore store;
@@ -154,7 +149,8 @@ final class SagaVersions {
         if (newest.ownSubtypes().skips(message)) return;
         var id = ids != null
                 ? ids.next()
-                : originOf(message).idOf(List.of(String.valueOf(start.key().apply(message.data()))));
+                : StableIds.Origin.ofMessage("saga " + name, message)
+                        .idOf(List.of(String.valueOf(start.key().apply(message.data()))));
         if (!newest.ownSubtypes().marking(() -> newest.begin(id, start, message, tx))) {
             newest.waits().requireSameScope(String.valueOf(start.key().apply(message.data())), message, tx);
             logging.execute(() -> log.info("duplicate skipped, {}; its {} began before", message, newest.saga()));
@@ -162,17 +158,6 @@ final class SagaVersions {
         }
 
         logging.execute(() -> log.info("{} {} began with {}", newest.saga(), id, message));
-    }
-
-    /** A participant's retention would refuse a saga whose id has the time of a much older cause. */
-    private StableIds.Origin originOf(Message<?> start) {
-        var origin = StableIds.Origin.ofMessage("saga " + name, start);
-        var born = TimeOrderedIds.timeOf(start.id());
-        boolean isLate = born != null
-                && RunMark.on(start) != null
-                && RunMark.hasTimeOfCause(start)
-                && born.plus(LATE_AFTER).isBefore(start.time());
-        return isLate ? origin.late() : origin;
     }
 
     private SagaQueue replies(SagaProcess<?> process, boolean mayShare) {

@@ -120,7 +120,7 @@ public final class ArchiveCommand {
             name = "settle",
             description = {
                 "Says that a person has dealt with the messages that their publishers have lost.",
-                "The audit then no longer fails for them, nor for events from before a queue's binding. Missing messages stay."
+                "The audit then no longer fails for them. Missing messages stay."
             },
             mixinStandardHelpOptions = true,
             footer = Databases.HELP)
@@ -128,6 +128,11 @@ public final class ArchiveCommand {
 
         @Option(names = "--queue", paramLabel = "NAME", description = "Only this queue. Repeatable.")
         private List<String> queues = new ArrayList<>();
+
+        @Option(
+                names = "--new-handlers",
+                description = "Instead: says that the handlers which the audit doubts are new, and not restored.")
+        private boolean isOfHandlers;
 
         Settle(Map<String, String> variables) {
             super(variables);
@@ -140,7 +145,10 @@ public final class ArchiveCommand {
                 var all = services.all();
                 if (!all.outages().isEmpty())
                     return databases.failed(all.outages().getFirst());
-                long count = Settlements.settle(all, Audit.of(all, queues, null), Store.operator(), because);
+                var report = Audit.of(all, queues, null);
+                long count = isOfHandlers
+                        ? Settlements.settleNewHandlers(all, report, Store.operator(), because)
+                        : Settlements.settle(all, report, Store.operator(), because);
                 if (count == 0) complain("The audit has found nothing to settle.");
                 else print("Settled " + Sentences.count(count, "message") + ".");
                 return count > 0 ? Exit.DONE : Exit.NOT_SO;

@@ -131,7 +131,7 @@ public final class AuditCommand implements Callable<Integer> {
         if (report.holdsUntil() != null && patience == null)
             print("→ To wait for the messages that are under way, add --wait.");
         var damaged = report.queues().stream()
-                .filter(QueueCount::mayNeedRepair)
+                .filter(each -> each.mayNeedRepair() || (report.lost() > 0 && each.hasStored()))
                 .map(QueueCount::queue)
                 .collect(joining(" "));
         if (!damaged.isEmpty())

@@ -94,7 +94,7 @@ public final class RepairCommand implements Callable<Integer> {
         var plan = repair.plan();
         print(plan.headline());
         for (var sentence : plan.sentences()) print("  " + sentence);
-        if (plan.messages() == 0) return;
+        if (plan.isEmpty()) return;
         if (!isConfirmed) {
             print("→ Nothing has changed. Add --yes to carry this out.");
             return;

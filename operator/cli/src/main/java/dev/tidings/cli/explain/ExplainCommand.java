@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,7 +68,13 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new Databases(variables, spec.commandLine()).withAllServices(store, this::explain);
+        var isFound = new AtomicBoolean();
+        int exitCode = new Databases(variables, spec.commandLine()).withAllServices(store, services -> {
+            int own = explain(services);
+            isFound.set(own == Exit.DONE);
+            return own;
+        });
+        return isFound.get() ? Exit.DONE : exitCode; // a silent database is named, but does not undo the story
     }
 
     private int explain(List<Service> services) throws SQLException {

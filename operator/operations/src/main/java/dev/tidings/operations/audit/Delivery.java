@@ -30,6 +30,8 @@ public record Delivery(
     /** A story must not wait for a whole archive. */
     private static final int PAGES_OF_EVIDENCE = 2;
 
+    private static final String NO_RIGHT = "42501";
+
     /**
      * @param isCut whether a part of an archive was not read, or more messages match
      */
@@ -53,6 +55,15 @@ public record Delivery(
      * @param window how many of an archive's newest messages it reads for the last two
      */
     public static Found of(List<Service> services, Collection<String> ids, long window) throws SQLException {
+        try {
+            return find(services, ids, window);
+        } catch (SQLException e) {
+            if (NO_RIGHT.equals(e.getSQLState())) return Found.NONE;
+            throw e;
+        }
+    }
+
+    private static Found find(List<Service> services, Collection<String> ids, long window) throws SQLException {
         var readable = new ArrayList<Service>();
         boolean hasArchive = false;
         for (var each : services)

@@ -29,13 +29,13 @@ public enum Fate {
             "handled, but from a publisher or a time without an archive here, so others may be missing"),
     UNRECORDED(
             Column.UNKNOWN,
-            "the queue may have been bound earlier than its database says, as after a restore from before that deployment. If so, repair it with --since and the time of the deployment. If not, run: tidings archive settle"),
+            "the queue may have been bound earlier than its database says, as after a restore from before that deployment. If so, repair it with --since and the time of the deployment. If not, run: tidings archive settle --new-handlers"),
     UNKNOWN_BROKER(
             Column.UNKNOWN,
             "nothing shows that their publisher and this queue have the same broker. Start both services once with this release, the subscriber with its queue paused. If another database has a queue of this name on that broker, leave it out"),
     UNKNOWN_BINDING(
             Column.UNKNOWN,
-            "Tidings is not known to have made the binding, and no earlier message with this routing key has arrived. If the broker's binding is narrower, declare the same routing keys"),
+            "Tidings is not known to have made the binding, and no earlier message with this routing key has arrived, or they have stopped arriving. If the broker's binding is narrower, declare the same routing keys. If only an earlier release has run, start the subscriber once with this one, with its queue paused"),
     /** The queue did not exist yet, or had no binding for it. No column counts it. */
     BEFORE_BINDING(null, "");
 

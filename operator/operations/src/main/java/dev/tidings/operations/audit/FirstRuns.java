@@ -40,6 +40,7 @@ final class FirstRuns {
     private final Map<String, List<FollowUp>> byStem = new HashMap<>();
     private final List<FollowUp> behind = new ArrayList<>();
     private final Set<String> blindSpots = new TreeSet<>();
+    private final Map<Subscriber, List<String>> typesOf = new HashMap<>();
     private int count;
 
     private FirstRuns(Subscriber repaired) {
@@ -80,7 +81,9 @@ final class FirstRuns {
 
     private void judge(Subscriber next) {
         if (next.state().evidence() == Evidence.NONE) blindSpots.add(next.queue() + " has no inbox");
-        else if (!next.state().isUpToDate()) behind.add(new FollowUp(next.queue(), "", null, next.types()));
+        else if (!next.state().isUpToDate()) {
+            behind.add(new FollowUp(next.queue(), "", null, next.types()));
+        }
     }
 
     private void addOwnBlindSpots(Landscape landscape, Archive own) throws SQLException {
@@ -104,25 +107,30 @@ final class FirstRuns {
             return;
         }
         var mark = message.mark();
-        if (mark == null) blindSpots.add("an earlier release has not noted the data of its messages");
+        if (mark == null)
+            blindSpots.add("some of its messages have no mark of their run, like those of an earlier release");
         (mark == null ? byStem : byCause)
                 .computeIfAbsent(mark == null ? RunMark.stemOf(message.id()) : mark.cause(), any -> new ArrayList<>(1))
-                .add(new FollowUp(next.queue(), message.id(), mark, mark == null ? next.types() : List.of()));
+                .add(new FollowUp(next.queue(), message.id(), mark, typesOf.computeIfAbsent(next, Subscriber::types)));
     }
 
     /** Returns null if nothing hints at a first run. */
     @Nullable
-    FirstRun of(Archived message) {
-        var all =
-                Stream.concat(seen(message).limit(MOST_OF_ONE), behind.stream()).toList();
+    FirstRun of(String id) {
+        var all = Stream.concat(seen(id).limit(MOST_OF_ONE), behind.stream()).toList();
         return all.isEmpty() && blindSpots.isEmpty() ? null : new FirstRun(all);
     }
 
-    private Stream<FollowUp> seen(Archived message) {
+    /** Returns whether the next queues have something that this message has caused. */
+    boolean hasRun(String id) {
+        return seen(id).findAny().isPresent();
+    }
+
+    private Stream<FollowUp> seen(String id) {
         if (count == 0) return Stream.empty();
         return Stream.concat(
-                byCause.getOrDefault(RunMark.causeOf(message.id()), List.of()).stream(),
-                byStem.getOrDefault(RunMark.stemOf(message.id()), List.of()).stream());
+                byCause.getOrDefault(RunMark.causeOf(id), List.of()).stream(),
+                byStem.getOrDefault(RunMark.stemOf(id), List.of()).stream());
     }
 
     /** Returns the sentences for the plan. */
@@ -134,10 +142,11 @@ final class FirstRuns {
                     + " has lost. If a handler now publishes other ones, it rolls back, and its message becomes a dead"
                     + " letter with the reason " + FirstRun.DIFFERS + ".");
         for (var each : behind)
-            all.add(each.queue()
-                    + " is not known to have caught up, so it may still get messages from before a restore. If a"
-                    + " handler publishes one for it with a new subject, its message becomes a dead letter. To avoid"
-                    + " that, let the queue catch up first.");
+            all.add(
+                    each.queue()
+                            + " is not known to have caught up, so it may still get messages from before a restore. Tidings cannot vouch that a handler of "
+                            + repaired.queue()
+                            + " decides as it did then, and parks its message only if it publishes a new subject. Let the queue catch up first.");
         if (!blindSpots.isEmpty())
             all.add("After a restore, Tidings cannot vouch that the handlers of " + repaired.queue() + " ("
                     + String.join(

@@ -27,10 +27,14 @@ record Places(List<Place> brokers, List<Place> databases, boolean hasMoved) {
     private static final String ALL =
             "select name, address, since, seen_at from {schema}.archive_place where kind = ? order by seen_at";
 
-    /** Names the database as {@code archive_locate} does. A standby has another name than its primary. */
+    /**
+     * Names the database as {@code archive_locate} does. A standby has another name than its primary, and an earlier release
+     * runs without naming it.
+     */
     private static final String IS_OTHER = """
         select from pg_database where datname = current_database() and not pg_is_in_recovery()
-           and concat_ws('/', extract(epoch from pg_postmaster_start_time()), oid, '{schema}.archive_place'::regclass::oid) <> ?""";
+           and concat_ws('/', extract(epoch from pg_postmaster_start_time()), oid, '{schema}.archive_place'::regclass::oid) <> ?
+           and not exists (select from {schema}.archive_instance where seen_at > ?::timestamptz + interval '15 seconds')""";
 
     record Place(String name, String address, Instant since, Instant seenAt) {
 
@@ -51,7 +55,8 @@ record Places(List<Place> brokers, List<Place> databases, boolean hasMoved) {
                         && !service.query(
                                         IS_OTHER,
                                         row -> true,
-                                        databases.getLast().name())
+                                        databases.getLast().name(),
+                                        databases.getLast().seenAt())
                                 .isEmpty());
     }
 

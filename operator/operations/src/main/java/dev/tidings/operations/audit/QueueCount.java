@@ -1,5 +1,6 @@
 package dev.tidings.operations.audit;
 
+import dev.tidings.internal.ports.ArchiveRecords.Evidence;
 import dev.tidings.operations.text.Sentences;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ public final class QueueCount {
     private final Map<String, Long> unsettled = new HashMap<>();
     private final Map<String, Long> beforeBinding = new HashMap<>();
     private final Instant at;
+    private final boolean isWithInbox;
+    private final Map<String, Long> unrecorded = new HashMap<>();
     private long lostCount;
     private long differingCount;
     private long uncompared;
@@ -48,6 +51,8 @@ public final class QueueCount {
         this.service = subscriber.service().name();
         this.queue = subscriber.queue();
         this.gaps = gaps;
+        this.isWithInbox =
+                subscriber.state().evidence() != null && subscriber.state().evidence() != Evidence.NONE;
         this.at = subscriber.state().at();
     }
 
@@ -57,7 +62,7 @@ public final class QueueCount {
 
     void add(Fate fate, Archived message) {
         add(fate, 1);
-        if (fate == Fate.UNRECORDED) unsettled.merge(message.source(), 1L, Long::sum);
+        if (fate == Fate.UNRECORDED) unrecorded.merge(Subscriber.BEFORE_BINDING + message.source(), 1L, Long::sum);
         if (fate == Fate.BEFORE_BINDING) beforeBinding.merge(message.source(), 1L, Long::sum);
         if ((fate == Fate.ON_BROKER || fate == Fate.QUEUE_LOST)
                 && (firstOnBroker == null || message.createdAt().isBefore(firstOnBroker)))
@@ -74,7 +79,8 @@ public final class QueueCount {
     void doubtEarlierEvents() {
         var earlier = counts.remove(Fate.BEFORE_BINDING);
         if (earlier != null) add(Fate.UNRECORDED, earlier);
-        beforeBinding.forEach((source, count) -> unsettled.merge(source, count, Long::sum));
+        beforeBinding.forEach(
+                (source, count) -> unrecorded.merge(Subscriber.BEFORE_BINDING + source, count, Long::sum));
     }
 
     /** @param named null if enough have their names */
@@ -111,6 +117,11 @@ public final class QueueCount {
     /** Returns by publisher the number of messages that a person can settle. */
     Map<String, Long> unsettled() {
         return unsettled;
+    }
+
+    /** Returns the same for the events that the queue may have had a handler for. */
+    Map<String, Long> unrecorded() {
+        return unrecorded;
     }
 
     /** Returns the time of the audit in the queue's database. */
@@ -158,6 +169,11 @@ public final class QueueCount {
 
     public List<Named> differing() {
         return List.copyOf(differing);
+    }
+
+    /** Returns whether its store has messages. After a restore, some may have taken effect before. */
+    public boolean hasStored() {
+        return isWithInbox && (counts.containsKey(Fate.PARKED) || counts.containsKey(Fate.STORED));
     }
 
     /** Returns whether the queue has lost messages, or may have while nobody reads it. */

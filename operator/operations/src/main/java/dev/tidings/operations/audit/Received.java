@@ -31,17 +31,20 @@ record Received(
      * A message has up to three rows, and each later copy may add one. With the consumer in the comparison of rows,
      * PostgreSQL would read the index from the consumer's first row for each page.
      */
-    private static final String HANDLED =
-            """
+    private static final String HANDLED = """
         select source, id, %s, %s, min({run}), case when count(*) > 2 then array_agg(%s) end,
-               case when count(*) > 2 then array_agg({run}) end
+               case when count(*) > 2 then array_agg({run}) end, %s
           from {schema}.inbox
          where consumer = ? and (source, id) > (?, ?) and (time >= ? or time = 'epoch')
-         group by consumer, source, id order by consumer, source, id limit ?""".formatted(EpochMicros.sql("max(time)"), EpochMicros.sql("min(handled_at)"), EpochMicros.sql("time"));
+         group by consumer, source, id order by consumer, source, id limit ?""".formatted(
+                    EpochMicros.sql("max(time)"),
+                    EpochMicros.sql("min(handled_at)"),
+                    EpochMicros.sql("time"),
+                    EpochMicros.sql("min(time)"));
 
     private static final String STORED =
             """
-        select source, message_id, %s, %s, %s, null, null from {schema}.unhandled
+        select source, message_id, %s, %s, %s, null, null, 0 from {schema}.unhandled
          where queue = ? and (source, message_id) > (?, ?) and time >= ? and state <> 'DISCARDED'
          order by queue, source, message_id limit ?""".formatted(EpochMicros.sql("time"), EpochMicros.sql("came_at"), Archive.markIn("properties::text"));
 
@@ -88,11 +91,15 @@ record Received(
 
     private static Received read(ResultSet row) throws SQLException {
         var time = EpochMicros.read(row, 3);
+        var earliest = EpochMicros.read(row, 8);
+        boolean isOfId = !earliest.equals(time)
+                && !earliest.equals(Instant.EPOCH)
+                && time.equals(TimeOrderedIds.timeOf(row.getString(2)));
         var last = new Received(
                 row.getString(1),
                 row.getString(2),
                 time,
-                time,
+                isOfId ? earliest : time,
                 EpochMicros.read(row, 4),
                 RunMark.read(row.getString(5)));
         var times = row.getArray(6);

@@ -12,12 +12,14 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,7 @@ public final class Repair {
     private @Nullable Instant firstGiven;
     private @Nullable Fate withoutWay;
     private FirstRuns firstRuns;
+    private StoredRuns storedRuns;
 
     /** Order holds for the messages of one publisher with one subject. */
     private record Line(Archive archive, @Nullable String subject) {
@@ -72,6 +75,7 @@ public final class Repair {
         this.subscriber = subscriber;
         this.since = since;
         this.firstRuns = FirstRuns.none(subscriber);
+        this.storedRuns = new StoredRuns(subscriber, List.of());
     }
 
     /**
@@ -93,9 +97,18 @@ public final class Repair {
         var landscape = new Landscape(services.values(), services.unreadable());
         var repair = new Repair(landscape, find(landscape, service, queue), since);
         repair.survey();
+        repair.readFirstRuns();
         repair.requireWay();
-        if (repair.firstGiven != null) repair.firstRuns = FirstRuns.of(landscape, repair.subscriber, repair.firstGiven);
         return repair;
+    }
+
+    private void readFirstRuns() throws SQLException {
+        var stored = StoredRuns.of(subscriber);
+        var from = Stream.concat(Stream.ofNullable(firstGiven), stored.start().stream())
+                .min(Comparator.naturalOrder());
+        if (from.isEmpty()) return;
+        firstRuns = FirstRuns.of(landscape, subscriber, from.get());
+        storedRuns = stored.thatHaveRun(firstRuns);
     }
 
     private static Subscriber find(Landscape landscape, @Nullable String service, String queue) {
@@ -124,12 +137,17 @@ public final class Repair {
         if (counts.containsKey(Choice.HISTORY) && subscriber.isBoundByOthers())
             notes.add(
                     "Tidings is not known to have made the bindings of this queue. Check that they are as wide as its service declares.");
-        notes.addAll(firstRuns.sentences());
-        return RepairPlan.of(subscriber, counts, overtakers.size(), notes);
+        int guarded = storedRuns.rows().size();
+        if (guarded > 0)
+            notes.add(
+                    Sentences.count(guarded, "message")
+                            + ": waiting in the store, but handled once before a restore. The repair lets their next attempt be compared with that run.");
+        if (guarded > 0 || firstGiven != null) notes.addAll(firstRuns.sentences());
+        return RepairPlan.of(subscriber, counts, overtakers.size(), notes, guarded);
     }
 
     private void requireWay() {
-        if (withoutWay != null && plan().messages() == 0)
+        if (withoutWay != null && plan().isEmpty())
             throw new RepairRefusal("Nobody knows whether the broker would have given "
                     + Sentences.count(counts.getOrDefault(Choice.NO_WAY, 0L), "message") + " to " + subscriber.queue()
                     + ": " + withoutWay.reason() + ".");
@@ -241,6 +259,7 @@ public final class Repair {
         if (subscriber.service().query(MAY_WRITE, row -> true).isEmpty())
             throw new RepairRefusal("This role may only read the tables of " + subscriber.queue()
                     + ". A repair needs the rights of its service, on the primary.");
+        storedRuns.tell(firstRuns, new Action(who, "repair", "stored messages of " + subscriber.queue(), why));
         var writer = new RepairWriter(
                 subscriber,
                 since,

@@ -12,8 +12,13 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param messages the number that the queue gets
  * @param sentences the plan for people
+ * @param guarded the number of stored messages whose next attempt it lets be compared with a lost run
  */
-public record RepairPlan(String service, String queue, long messages, List<String> sentences) {
+public record RepairPlan(String service, String queue, long messages, List<String> sentences, long guarded) {
+
+    public boolean isEmpty() {
+        return messages + guarded == 0;
+    }
 
     /** A repair's decision on a message of which the subscriber has no trace. */
     enum Choice {
@@ -44,7 +49,8 @@ public record RepairPlan(String service, String queue, long messages, List<Strin
     }
 
     /** @param overtaken the number of subjects whose order cannot be restored */
-    static RepairPlan of(Subscriber subscriber, Map<Choice, Long> counts, int overtaken, List<String> gaps) {
+    static RepairPlan of(
+            Subscriber subscriber, Map<Choice, Long> counts, int overtaken, List<String> gaps, int guarded) {
         long given = counts.entrySet().stream()
                 .filter(each -> each.getKey().isGiven)
                 .mapToLong(Map.Entry::getValue)
@@ -62,7 +68,7 @@ public record RepairPlan(String service, String queue, long messages, List<Strin
         if (given > 0)
             sentences.add(
                     "After a restore, handlers run a second time. They repeat calls to other systems, such as mails.");
-        return new RepairPlan(subscriber.service().name(), subscriber.queue(), given, List.copyOf(sentences));
+        return new RepairPlan(subscriber.service().name(), subscriber.queue(), given, List.copyOf(sentences), guarded);
     }
 
     public String headline() {

@@ -228,7 +228,7 @@ final class RepairWriter {
 
     private MessageProperties withFirstRun(Copy copy) {
         var properties = copy.message().properties();
-        var first = firstRuns.of(copy.archived());
+        var first = firstRuns.of(copy.archived().id());
         if (first == null) return properties;
         var headers = new HashMap<>(properties.headers());
         headers.put(FirstRun.HEADER, first.text());

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The decisions of a person on what no repair can change. Each has a row in the audit trail. */
 public final class Settlements {
@@ -26,22 +27,38 @@ public final class Settlements {
     private Settlements() {}
 
     /**
-     * Settles what an audit has found in its queues: the messages that their publishers have lost, and those from before
-     * a binding. Returns their number. Missing messages stay.
+     * Settles the messages of an audit that their publishers have lost, and returns their number. Missing messages stay.
      *
      * @throws RepairRefusal if the tables of such a queue are too old
      */
     public static long settle(Answers<Service> services, AuditReport report, String who, String why)
             throws SQLException {
+        return settle(services, report, QueueCount::unsettled, who, why);
+    }
+
+    /** Says that no queue of an audit had a handler before its database shows it. Returns the number of such events. */
+    public static long settleNewHandlers(Answers<Service> services, AuditReport report, String who, String why)
+            throws SQLException {
+        return settle(services, report, QueueCount::unrecorded, who, why);
+    }
+
+    private static long settle(
+            Answers<Service> services,
+            AuditReport report,
+            Function<QueueCount, Map<String, Long>> kind,
+            String who,
+            String why)
+            throws SQLException {
         long settled = 0;
         for (var count : report.queues())
             for (var service : services.values())
-                if (service.name().equals(count.service())) settled += settle(service, count, who, why);
+                if (service.name().equals(count.service()))
+                    settled += settle(service, count, kind.apply(count), who, why);
         return settled;
     }
 
-    private static long settle(Service service, QueueCount count, String who, String why) throws SQLException {
-        Map<String, Long> open = count.unsettled();
+    private static long settle(Service service, QueueCount count, Map<String, Long> open, String who, String why)
+            throws SQLException {
         if (open.isEmpty()) return 0;
         requireTable(service, "archive_loss");
         Instant until = count.at();

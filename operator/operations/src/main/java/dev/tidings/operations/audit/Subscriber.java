@@ -25,6 +25,9 @@ final class Subscriber {
     /** A start binds a queue and records the binding within this time. */
     private static final Duration UNTIL_RECORDED = Duration.ofSeconds(10);
 
+    /** Precedes a source in {@code archive_loss} if a person has said that a handler is new. */
+    static final String BEFORE_BINDING = "before binding: ";
+
     private static final int MOST_ADDRESSES = 10_000;
 
     private static final String QUEUES = """
@@ -332,7 +335,7 @@ final class Subscriber {
     boolean wasBoundFor(Archived message, Way way) {
         return message.address().exchange().isEmpty()
                 || !message.createdAt().isBefore(state.boundSince())
-                || way.hasCarried(message, state.knowsBinder() ? message.createdAt() : Instant.MAX);
+                || (state.knowsBinder() ? way.hasCarried(message) : way.hasEverCarried(message));
     }
 
     /** Returns a fate for each of these messages, which the queue {@linkplain #gets gets} if its declaration is true. */
@@ -361,7 +364,9 @@ final class Subscriber {
         for (int i = 0; i < fates.size() && !wasBoundEarlier; i++)
             wasBoundEarlier = fates.get(i) == Fate.HANDLED
                     && isUnrecorded(messages.get(i))
-                    && !isSettled(messages.get(i).source(), messages.get(i).sentAt());
+                    && !isSettled(
+                            BEFORE_BINDING + messages.get(i).source(),
+                            messages.get(i).sentAt());
         return fates;
     }
 
@@ -377,7 +382,7 @@ final class Subscriber {
     }
 
     private boolean mayBeUnrecorded(List<Binding> own, Archived message) {
-        return !isSettled(message.source(), message.sentAt())
+        return !isSettled(BEFORE_BINDING + message.source(), message.sentAt())
                 && own.stream().anyMatch(each -> places.mayHaveForgotten(each.recordedAt(), message.sentAt()));
     }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds out whether the broker would have routed an archive's messages to a queue (ADR 49). Equal names are no evidence,
@@ -19,7 +20,7 @@ final class Ways {
     private final List<Subscriber> subscribers;
     private final long mostPages;
     private final Map<List<Object>, Way> ways = new HashMap<>();
-    private final Map<List<Object>, Map<List<String>, Instant>> arrivals = new HashMap<>();
+    private final Map<List<Object>, Map<List<String>, Way.Arrivals>> arrivals = new HashMap<>();
 
     /** @param mostPages bounds each search for arrived messages */
     Ways(List<Subscriber> subscribers, long mostPages) {
@@ -72,21 +73,32 @@ final class Ways {
     }
 
     /** Ends with the first page that has one, unless each route needs its own. */
-    private Map<List<String>, Instant> arrivals(Archive archive, Subscriber subscriber) throws SQLException {
+    private Map<List<String>, Way.Arrivals> arrivals(Archive archive, Subscriber subscriber) throws SQLException {
         var key = List.<Object>of(archive, subscriber);
         var known = arrivals.get(key);
         if (known != null) return known;
-        var found = new HashMap<List<String>, Instant>();
+        var found = new HashMap<List<String>, Way.Arrivals>();
         var messages = new MergedArchives(List.of(archive), Instant.EPOCH);
         for (long pages = 0; pages < mostPages && found.size() < MOST_ROUTES; pages++) {
             var page = messages.next();
             var open = page.stream()
-                    .filter(each -> subscriber.gets(each.address()) && !found.containsKey(Way.routeOf(each)))
+                    .filter(each -> subscriber.gets(each.address()))
+                    .filter(each -> subscriber.state().knowsBinder() || !found.containsKey(Way.routeOf(each)))
                     .toList();
-            for (var each : subscriber.arrivedAmong(open)) found.putIfAbsent(Way.routeOf(each), each.createdAt());
+            var arrived = Set.copyOf(subscriber.arrivedAmong(open));
+            for (var each : open) note(found, each, arrived.contains(each));
             if (page.isEmpty() || (!found.isEmpty() && !subscriber.isBoundByOthers())) break;
         }
         arrivals.put(key, found);
         return found;
+    }
+
+    private static void note(Map<List<String>, Way.Arrivals> found, Archived message, boolean hasArrived) {
+        var time = message.createdAt();
+        var before = found.get(Way.routeOf(message));
+        if (hasArrived)
+            found.put(Way.routeOf(message), new Way.Arrivals(before == null ? time : before.first(), time, null));
+        else if (before != null && before.gap() == null)
+            found.put(Way.routeOf(message), new Way.Arrivals(before.first(), before.last(), time));
     }
 }

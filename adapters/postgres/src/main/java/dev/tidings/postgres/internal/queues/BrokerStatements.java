@@ -38,7 +38,7 @@ record BrokerStatements(Schema schema) {
                          else not exists (select from {schema}.exchange e where e.name = p.name) end
          order by number""";
 
-    /** A standby has the same numbers. A copy or a dump gets others. */
+    /** A standby or a physical copy has the same numbers. A restored dump gets others. */
     private static final String IDENTITY = """
         select concat_ws('/', 'postgresql ' || system_identifier, d.oid, '{schema}')
           from pg_control_system(), pg_database d where d.datname = current_database()""";

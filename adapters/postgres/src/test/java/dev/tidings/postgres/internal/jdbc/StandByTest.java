@@ -3,6 +3,7 @@ package dev.tidings.postgres.internal.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.EventType;
 import dev.tidings.RelaySettings;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.Moved;
@@ -52,6 +53,9 @@ class StandByTest {
         await().until(() -> broker.published().size() == 1);
     }
 
+    @EventType("floor.swept")
+    record Swept() {}
+
     /** The active relay leaves a message behind, as with a backlog that outlasts its close. */
     @Test
     void the_last_instance_empties_the_outbox_at_its_close_although_it_stood_by() {
@@ -64,10 +68,11 @@ class StandByTest {
         var last = world.start(application -> application
                 .store(PostgresStore.of(pool, world.schema()))
                 .types(Moved.class)
+                .types(Swept.class)
                 .relay(SELDOM));
         await().until(() -> world.count("select count(*) from {schema}.outbox_relay") == 2);
         await("no connection listens").until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
-        last.inTransaction(tx -> tx.publish(new Moved(null, 1))); // with a subject, it would wait for its late copy
+        last.inTransaction(tx -> tx.publish(new Swept())); // with a subject, it would wait for its late copy
         await().until(() -> !broker.published().isEmpty());
 
         active.close();
