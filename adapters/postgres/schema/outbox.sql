@@ -813,7 +813,7 @@ end $$;
 create function outbox_unrouted_take(of_type text, kept_before timestamptz, fate text)
     returns integer
     language plpgsql
-    set search_path = tidings set jit = off set lock_timeout = 5s
+    set search_path = tidings set enable_seqscan = off set enable_bitmapscan = off set jit = off set lock_timeout = 5s
 as $$
 declare
     taken int;

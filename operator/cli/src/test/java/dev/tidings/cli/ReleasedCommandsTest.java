@@ -79,6 +79,7 @@ class ReleasedCommandsTest {
         events retire nothing
         events erase nobody
         queues list --json
+        unrouted list --json
         audit --json
         schema
         """.lines().toList();

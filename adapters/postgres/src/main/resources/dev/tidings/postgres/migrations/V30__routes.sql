@@ -142,7 +142,7 @@ end $$;
 create function outbox_unrouted_take(of_type text, kept_before timestamptz, fate text)
     returns integer
     language plpgsql
-    set search_path from current set jit = off set lock_timeout = '5s'
+    set search_path from current set enable_seqscan = off set enable_bitmapscan = off set jit = off set lock_timeout = '5s'
 as $$
 declare
     taken int;

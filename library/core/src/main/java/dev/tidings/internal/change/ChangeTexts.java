@@ -27,7 +27,7 @@ final class ChangeTexts {
 
     static String twoHeirs(Route one, Route other) {
         return "The queues " + one.queue() + " and " + other.queue() + " both get " + one.what()
-                + ", so one cannot continue the work of the other. To split a handler, give each part a queue with a new"
+                + ", but only one can continue its work. To split a handler, give each part a queue with a new"
                 + " name, and let each name the old queue in formerly. If a handler does new work, give it a queue with a new name and "
                 + formerly("") + ".";
     }

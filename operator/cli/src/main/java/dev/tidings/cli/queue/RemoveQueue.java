@@ -26,7 +26,8 @@ final class RemoveQueue extends QueueChange {
 
     @Override
     String change(Leftovers leftovers) throws SQLException, UnreachableException {
-        return leftovers.remove(queue, consent(discards)).afterRemoval();
+        var gone = leftovers.remove(queue, consent(discards));
+        return gone.afterRemoval() + gone.unsent().hint();
     }
 
     @Override

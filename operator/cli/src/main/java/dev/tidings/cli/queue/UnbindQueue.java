@@ -30,7 +30,8 @@ final class UnbindQueue extends QueueChange {
 
     @Override
     String change(Leftovers leftovers) throws SQLException, UnreachableException {
-        return leftovers.unbind(queue, type, consent(discards)).afterRemoval();
+        var gone = leftovers.unbind(queue, type, consent(discards));
+        return gone.afterRemoval() + gone.unsent().hint();
     }
 
     @Override

@@ -58,7 +58,7 @@ class LeftoverPagesTest {
         var operator = console.operator();
         assertThat(console.viewer().page("flow/unrouted").select("main form")).isEmpty();
         var page = operator.page("flow/unrouted");
-        assertThat(page.text()).contains("new bells new reaches nobody 20 0 0");
+        assertThat(page.text()).contains("bells new reaches nobody 20 0 0");
 
         var dismiss = page.expectFirst("form[action$=dismiss]");
         assertThat(operator.submit(dismiss).status()).isEqualTo(400);

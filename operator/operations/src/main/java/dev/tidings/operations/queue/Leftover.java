@@ -78,8 +78,7 @@ public record Leftover(
     /** Returns the sentences that report its removal. */
     public String afterRemoval() {
         return removed()
-                + (unsent.count() == 0 ? "" : " Unsent messages that no longer reach it: " + unsent.count() + ".")
-                + unsent.hint();
+                + (unsent.count() == 0 ? "" : " Unsent messages that no longer reach it: " + unsent.count() + ".");
     }
 
     private String removed() {
