@@ -18,6 +18,8 @@ final class TestTables {
     /** These hold the work of a test. The other tables hold the leases and positions of the running context. */
     static final List<String> CLEARED = List.of(
             "outbox",
+            "outbox_route",
+            "outbox_unrouted",
             "scheduled",
             "inbox",
             "unhandled",

@@ -132,6 +132,9 @@ class ContextTest {
                         "announcement",
                         "archive",
                         "archive_instance",
+                        "archive_loss",
+                        "archive_outside",
+                        "archive_place",
                         "archive_queue",
                         "archive_state",
                         "event_definition",
@@ -155,6 +158,7 @@ class ContextTest {
                         "service_queue",
                         "service_revision",
                         "service_saga_step",
+                        "service_topology",
                         "service_trend"));
     }
 
