@@ -49,7 +49,7 @@ public final class Archive {
                    select ctid from {schema}.archive where message_id = any(?::text[])
                    union all
                    (select ctid from (select ctid, subject, correlation_id from {schema}.archive order by created_at desc limit ?) a
-                     where subject = any(?::text[]) or correlation_id = any(?::text[]) limit %d)))""".formatted(COLUMNS, MOST_FOUND);
+                     where subject = any(?::text[]) or correlation_id = any(?::text[]) limit %s)))""".formatted(COLUMNS, MOST_FOUND);
 
     private static final String MORE = "select from {schema}.archive order by created_at desc offset ? limit 1";
 
