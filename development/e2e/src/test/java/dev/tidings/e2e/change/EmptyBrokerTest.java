@@ -116,7 +116,7 @@ class EmptyBrokerTest {
             }
 
             boolean hasSentAll() {
-                return Objects.equals(0, bank.countIn(name, "outbox"));
+                return bank.countIn(name, "outbox") == 0;
             }
 
             void awaitAll() {

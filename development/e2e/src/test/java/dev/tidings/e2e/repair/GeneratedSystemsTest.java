@@ -61,7 +61,7 @@ class GeneratedSystemsTest {
     private void check(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         var shape = new Shape(
-                Result.values()[random.nextInt(Result.values().length)],
+                List.of(Result.values()).get(random.nextInt(Result.values().length)),
                 random.nextInt(4) == 0,
                 random.nextBoolean(),
                 random.nextInt(4) == 0);
@@ -117,7 +117,7 @@ class GeneratedSystemsTest {
     }
 
     private void checkCount(AuditReport report, Office office, List<Integer> owed) {
-        long lost = owed.size() - office.effects().size() - office.count("unhandled");
+        long lost = (long) owed.size() - office.effects().size() - office.count("unhandled");
         if (lost > 0)
             assertThat(report.isProven()).as("a proof despite a loss; " + story).isFalse();
         for (var count : report.queues()) {

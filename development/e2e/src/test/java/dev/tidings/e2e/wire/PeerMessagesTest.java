@@ -44,9 +44,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** A service exchanges events with a program that has neither an inbox nor subjects. */
 class PeerMessagesTest {
 
-    private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    private static final String SENT =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssZ").format(NOW.atOffset(ZoneOffset.ofHours(1)));
+    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private final String sent =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssZ").format(now.atOffset(ZoneOffset.ofHours(1)));
     private static final String SHORT_FORM = """
         {"id":"%s","timestamp":"NOW","type":"user.scored","data":{"user":"%s","points":%s}}""";
     private static final String CLOUD_EVENT = """
@@ -86,7 +86,7 @@ class PeerMessagesTest {
                     "user.events",
                     "user.scored",
                     properties,
-                    json.replace("NOW", SENT).getBytes(UTF_8)));
+                    json.replace("NOW", sent).getBytes(UTF_8)));
         }
     }
 
@@ -119,7 +119,7 @@ class PeerMessagesTest {
         send(SHORT_FORM.formatted("e3", "grace", "1200.0"));
 
         assertThat(awaitPoints(1)).containsExactly(1200);
-        assertThat(handled.getFirst().time()).isEqualTo(NOW);
+        assertThat(handled.getFirst().time()).isEqualTo(now);
         await().until(() -> tidings.deadLetters().discard(UnhandledFilter.ALL, "half a point") == 1);
         assertThat(awaitPoints(2)).containsExactly(1200, 2);
     }

@@ -77,6 +77,7 @@ final class DataHash {
     }
 
     /** A value that cannot be read, like a lazy collection, must not fail the publish. */
+    @SuppressWarnings("JavaUtilDate") // events may have one
     private long hashOf(@Nullable Object value) {
         if (value == null || open.size() > DEEPEST || ++values > MOST_VALUES || !open.add(value)) return 0;
         try {

@@ -94,7 +94,7 @@ class AuditPagesTest {
         var operator = console.operator();
         var page =
                 await().until(() -> operator.page("audit"), each -> each.text().contains("1 message is missing."));
-        assertThat(page.select("tbody th").first().text()).startsWith("email.review.queue");
+        assertThat(page.select("tbody th").getFirst().text()).startsWith("email.review.queue");
 
         console.database().execute("delete from orders.archive where subject = '4701'");
         await().until(() ->

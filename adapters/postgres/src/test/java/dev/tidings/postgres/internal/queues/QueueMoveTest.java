@@ -41,18 +41,15 @@ class QueueMoveTest {
     @Test
     void the_markers_of_the_services_stay_behind() throws Exception {
         var schema = world.schema() + "_marked";
-        try (var source = PostgresBroker.builder(world.dataSource())
-                        .schema(schema)
-                        .build();
-                var target = PostgresBroker.builder(world.dataSource())
-                        .schema(schema + "_2")
-                        .build()) {
+        try (var source =
+                PostgresBroker.builder(world.dataSource()).schema(schema).build()) {
             source.start();
             source.declare(Topology.empty().exchange("orders").exchange("tidings.marker.urn:shop"))
                     .toCompletableFuture()
                     .join();
-            source.close();
-
+        }
+        try (var target =
+                PostgresBroker.builder(world.dataSource()).schema(schema + "_2").build()) {
             PostgresBroker.move(world.dataSource(), schema, target);
 
             assertThat(world.texts("select name from " + schema + "_2.exchange"))
