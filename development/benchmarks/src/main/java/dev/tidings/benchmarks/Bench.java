@@ -12,6 +12,7 @@ import dev.tidings.benchmarks.report.TimelinePlot;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.Drain;
 import dev.tidings.benchmarks.scenario.InstalledRabbit;
+import dev.tidings.benchmarks.scenario.ProgressLine;
 import dev.tidings.benchmarks.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -150,8 +151,10 @@ public final class Bench implements Callable<Integer> {
         } catch (InterruptedException e) {
             throw e;
         } catch (BenchException e) {
+            ProgressLine.end();
             err().println(scenario.name() + " failed: " + e.getMessage());
         } catch (Exception e) {
+            ProgressLine.end();
             err().println(scenario.name() + " failed:");
             e.printStackTrace(err());
         }

@@ -6,6 +6,8 @@ import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.Consume;
 import dev.tidings.benchmarks.scenario.Drain;
 import dev.tidings.benchmarks.scenario.EventAppends;
+import dev.tidings.benchmarks.scenario.FourInstances;
+import dev.tidings.benchmarks.scenario.HotKey;
 import dev.tidings.benchmarks.scenario.KilledRelay;
 import dev.tidings.benchmarks.scenario.MonitoringCost;
 import dev.tidings.benchmarks.scenario.Once;
@@ -70,6 +72,8 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new Size(),
             new WaitingSagas(),
             new PostgresEffect(),
+            new HotKey(),
+            new FourInstances(),
             new KilledRelay(),
             new PostgresIdle(),
             new PostgresBacklog(),

@@ -3,9 +3,11 @@ package dev.tidings.benchmarks.contender;
 import dev.tidings.benchmarks.service.Books;
 import dev.tidings.benchmarks.service.Deposits;
 import dev.tidings.benchmarks.service.Service;
+import dev.tidings.benchmarks.service.Variant;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,15 +20,23 @@ public final class ServiceContender implements Contender {
     /** Limit of events without their effect. More would let a publisher run away from a slow subscriber. */
     public static final int UNDER_WAY = 1_000;
 
+    /** The connections of each of several instances. That is Spring Boot's default. */
+    public static final int POOL_OF_SEVERAL = 10;
+
     /** Short beside the time in which {@link #UNDER_WAY} events pass. */
     private static final long PAUSE_NANOS = 5_000_000;
 
     private final Service service;
     private final SharedTurn turn;
-    private final ConfigurableApplicationContext application;
+    private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
     private volatile Tally effects = new Tally();
 
     public ServiceContender(Service service, Place place) throws IOException {
+        this(service, place, 1);
+    }
+
+    /** Starts instances in this JVM, which share their compiled code and nothing else. They get the deposits in turn. */
+    public ServiceContender(Service service, Place place, int count) throws IOException {
         this.service = service;
         this.turn = SharedTurn.ofBenchmark();
         var addresses = new HashMap<>(place.brokerProperties());
@@ -34,13 +44,15 @@ public final class ServiceContender implements Contender {
         addresses.put("spring.datasource.username", place.user());
         addresses.put("spring.datasource.password", place.password());
         addresses.put("tidings.store.schema", Schemas.own(service.isSubscriber() ? Schemas.READER : Schemas.SCHEMA));
-        this.application = service.start(addresses, this::tookEffect);
+        if (count > 1) addresses.put("spring.datasource.hikari.maximum-pool-size", String.valueOf(POOL_OF_SEVERAL));
+        for (int i = 0; i < count; i++) instances.add(service.start(addresses, this::tookEffect));
     }
 
     /** Counts commits, and returns when each has its effect. So the cost includes the sending of the last events. */
     @Override
     public void publish(Pace pace, Tally tally) throws Exception {
-        var deposits = application.getBean(Deposits.class);
+        var deposits =
+                instances.stream().map(each -> each.getBean(Deposits.class)).toList();
         var numbers = new AtomicLong();
         tally.begin();
         long began = System.nanoTime();
@@ -54,7 +66,7 @@ public final class ServiceContender implements Contender {
     }
 
     /** At a steady pace, an event carries the time at which it was due. So a late start counts as latency. */
-    private void write(Deposits deposits, AtomicLong numbers, long began, Pace pace, Tally commits) {
+    private void write(List<Deposits> deposits, AtomicLong numbers, long began, Pace pace, Tally commits) {
         long end = began + (long) (pace.seconds() * 1e9);
         while (true) {
             long number = numbers.getAndIncrement();
@@ -63,7 +75,9 @@ public final class ServiceContender implements Contender {
             for (long early = due - System.nanoTime(); early > 0; early = due - System.nanoTime())
                 LockSupport.parkNanos(early);
             awaitEffects(number + 1 - UNDER_WAY);
-            deposits.make(Books.account(number), due, turn.variant());
+            var variant = turn.variant();
+            deposits.get((int) (number % deposits.size()))
+                    .make(Books.account(variant == Variant.HOT_KEY ? 0 : number), due, variant);
             commits.allDone(1);
         }
     }
@@ -109,6 +123,6 @@ public final class ServiceContender implements Contender {
 
     @Override
     public void close() {
-        application.close();
+        instances.forEach(ConfigurableApplicationContext::close);
     }
 }

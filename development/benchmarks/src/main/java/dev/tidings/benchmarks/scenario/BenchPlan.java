@@ -34,7 +34,7 @@ public record BenchPlan(
     public static final int USUAL_BACKLOG = 1_000_000;
     public static final int USUAL_ROWS = 5_000_000;
     public static final double USUAL_HELD_SECONDS = 120;
-    public static final int USUAL_MOST_WARM_UP = 40;
+    public static final int USUAL_MOST_WARM_UP = 60;
 
     /** With fewer, some pages of the console would be empty. */
     private static final int FEWEST_ROWS = 10_000;

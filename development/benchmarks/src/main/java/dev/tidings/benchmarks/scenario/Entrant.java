@@ -10,9 +10,6 @@ import java.util.stream.Stream;
 /** A contender from commit to effect, which can run at any pace. */
 public record Entrant(String name, String settings, PacedTurn turn) {
 
-    /** The code is warm from the top rate. These turns compile the paths of a lone event, and let pools settle. */
-    private static final int STEADY_WARM_UP = 3;
-
     public interface PacedTurn {
         Measurement take(Pace pace) throws Exception;
     }
@@ -26,7 +23,7 @@ public record Entrant(String name, String settings, PacedTurn turn) {
             int perSecond, Scenario scenario, BenchPlan plan, List<Entrant> warm, List<Entrant> others)
             throws Exception {
         new Rounds(scenario, plan).warmUp(at(new Pace(plan.seconds(), 0), others));
-        return new Rounds(scenario, plan.warmedAtMost(Math.min(STEADY_WARM_UP, plan.mostWarmUp())))
+        return new Rounds(scenario, plan)
                 .of(at(
                         new Pace(plan.seconds(), perSecond),
                         Stream.concat(warm.stream(), others.stream()).toList()));

@@ -78,7 +78,7 @@ public final class PostgresEffect implements Scenario.InSteps {
         }
     }
 
-    private static Entrant entrant(Crew.Member member, String suffix, Variant variant, DepositTurns turns) {
+    static Entrant entrant(Crew.Member member, String suffix, Variant variant, DepositTurns turns) {
         return new Entrant(member.name(suffix), member.worker().publishing() + suffix, pace -> {
             var measured = turns.take(member.worker(), pace, variant);
             tidy(turns.database(), member.own(Schemas.SCHEMA), member.own(QUEUES));

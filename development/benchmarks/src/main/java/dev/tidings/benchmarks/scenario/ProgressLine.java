@@ -1,31 +1,30 @@
 package dev.tidings.benchmarks.scenario;
 
-import dev.tidings.benchmarks.report.Measurement;
-import java.util.Locale;
-
-/** Prints the progress to standard error, so that standard output contains only tables and JSON. */
+/** Prints the progress to standard error, so that standard output contains only tables and JSON. For one thread. */
 public final class ProgressLine {
+
+    /** Empty while no line is open. */
+    private static String phase = "";
 
     private ProgressLine() {}
 
+    /** Prints a line of its own. */
     public static void tell(Scenario scenario, String text) {
+        end();
         System.err.println(scenario.name() + ": " + text);
     }
 
-    /** @param turn starts at 1 */
-    static void warmUp(Scenario scenario, String competitor, int turn, Measurement measured) {
-        var cost = Double.isNaN(measured.compiling())
-                ? ""
-                : String.format(
-                        Locale.ROOT,
-                        ", %.1f µs CPU per message, compiling for %.2f of the time",
-                        measured.cpuPerMessage() / 1e3,
-                        measured.compiling());
-        System.err.println(scenario.name() + ": " + competitor + " warmed up, turn " + turn + cost);
+    /** Adds a mark to the open line, as in {@code once: warm-up ......, round 1 2 3}. */
+    static void step(Scenario scenario, String ofPhase, String mark) {
+        if (!phase.equals(ofPhase)) System.err.print((phase.isEmpty() ? scenario.name() + ": " : ", ") + ofPhase);
+        phase = ofPhase;
+        System.err.print(mark);
+        System.err.flush();
     }
 
-    /** @param round starts at 1 */
-    static void round(Scenario scenario, int round, int rounds) {
-        System.err.println(scenario.name() + ": round " + round + " of " + rounds);
+    /** Ends the open line, if there is one. */
+    public static void end() {
+        if (!phase.isEmpty()) System.err.println();
+        phase = "";
     }
 }

@@ -16,7 +16,7 @@ public final class Rounds {
      * A competitor is warm if its JIT compiler has work for less than this share of a turn. The CPU time of a message is
      * no sign of that: it stays high and steady while a busy machine keeps the compiler waiting.
      */
-    private static final double SETTLED = 0.2;
+    private static final double SETTLED = 0.1;
 
     /** The time of a long compilation counts only in the turn in which it ends. */
     private static final int SETTLED_TURNS = 2;
@@ -68,10 +68,11 @@ public final class Rounds {
         var order = new ArrayList<Integer>();
         for (int i = 0; i < competitors.size(); i++) order.add(i);
         for (int round = 1; round <= plan.rounds(); round++) {
-            ProgressLine.round(scenario, round, plan.rounds());
+            ProgressLine.step(scenario, "round", " " + round);
             for (int i : order) measured.get(i).add(counted(competitors.get(i)));
             Collections.rotate(order, 1);
         }
+        ProgressLine.end();
         var series = new ArrayList<Series>();
         for (int i = 0; i < competitors.size(); i++)
             series.add(new Series(competitors.get(i).name(), competitors.get(i).settings(), measured.get(i)));
@@ -90,13 +91,21 @@ public final class Rounds {
     void warmUp(List<Competitor> competitors) throws Exception {
         var settled = new int[competitors.size()];
         for (int turn = 1; turn <= plan.mostWarmUp(); turn++) {
+            boolean isFirst = true;
             for (int i = 0; i < competitors.size(); i++) {
                 var competitor = competitors.get(i);
                 if (competitor.turn() instanceof Warm || (turn > leastWarmUp && settled[i] >= SETTLED_TURNS)) continue;
                 var measured = competitor.turn().take();
-                ProgressLine.warmUp(scenario, competitor.name(), turn, measured);
+                if (isFirst) ProgressLine.step(scenario, "warm-up ", ".");
+                isFirst = false;
                 settled[i] = measured.compiling() >= SETTLED ? 0 : settled[i] + 1;
             }
         }
+        for (int i = 0; i < competitors.size(); i++)
+            if (plan.mostWarmUp() > leastWarmUp
+                    && settled[i] == 0
+                    && !(competitors.get(i).turn() instanceof Warm))
+                ProgressLine.tell(
+                        scenario, "the compiler of " + competitors.get(i).name() + " is still busy; raise --warm-up");
     }
 }

@@ -190,7 +190,10 @@ public final class Size implements Scenario {
     private void warmUp(String name, BenchPlan plan, Rounds.Turn turn, BooleanSupplier isWarm) throws Exception {
         for (int number = 1;
                 number <= plan.mostWarmUp() && (number <= LEAST_WARM_UP || !isWarm.getAsBoolean());
-                number++) ProgressLine.warmUp(this, name, number, turn.take());
+                number++) {
+            turn.take();
+            ProgressLine.step(this, "warm-up of " + name + " ", ".");
+        }
     }
 
     private Series rounds(String name, BenchPlan plan, Rounds.Turn turn, DatabaseStage database) throws Exception {

@@ -45,10 +45,9 @@ public final class KafkaStack {
             "spring.task.execution.pool.core-size", "64",
             "spring.kafka.producer.acks", "all",
             "spring.kafka.producer.properties.linger.ms", "5",
-            "spring.datasource.connection-fetch", "lazy",
-            "spring.datasource.hikari.maximum-pool-size", "20");
+            "spring.datasource.connection-fetch", "lazy");
 
-    /** A thread and a connection for each partition. The row against duplicates allows rare commits of offsets. */
+    /** A thread for each partition. The row against duplicates allows rare commits of offsets. */
     static final Map<String, String> SUBSCRIBING = Map.of(
             "spring.kafka.listener.concurrency",
             String.valueOf(PARTITIONS),
@@ -59,9 +58,7 @@ public final class KafkaStack {
             "spring.kafka.consumer.auto-offset-reset",
             "earliest",
             "spring.kafka.consumer.value-deserializer",
-            ByteArrayDeserializer.class.getName(),
-            "spring.datasource.hikari.maximum-pool-size",
-            String.valueOf(PARTITIONS));
+            ByteArrayDeserializer.class.getName());
 
     private KafkaStack() {}
 

@@ -43,6 +43,9 @@ public enum Service {
     /** The size of the batches of the second subscription of {@link #SUBSCRIBER}. */
     public static final int BATCH = 50;
 
+    /** The connections of each application, whatever its library. */
+    public static final int POOL = 26;
+
     /** The property that adds a handler that takes a list. */
     static final String HAS_LISTS = "deposits.lists";
 
@@ -56,7 +59,7 @@ public enum Service {
     }
 
     /**
-     * Starts the application. It can be done once in a JVM.
+     * Starts an instance of the application.
      *
      * @param addresses properties that lead to broker, database and schema
      * @param effects gets the due time of each deposit that this service has received and committed
@@ -64,6 +67,8 @@ public enum Service {
     public ConfigurableApplicationContext start(Map<String, String> addresses, LongConsumer effects) {
         System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE); // logback.xml stays in charge
         var properties = new HashMap<String, Object>(addresses);
+        properties.putIfAbsent("spring.datasource.hikari.maximum-pool-size", String.valueOf(POOL));
+        properties.put("spring.datasource.hikari.minimum-idle", "4"); // the server has too few for all full pools
         properties.put("spring.application.name", applicationName());
         properties.put("spring.modulith.events.jdbc.schema", "bench");
         properties.put("spring.modulith.events.jdbc.schema-initialization.enabled", false);

@@ -76,15 +76,13 @@ public final class SpringStack {
             "spring.rabbitmq.cache.channel.size", "64",
             "spring.rabbitmq.publisher-confirm-type", "correlated",
             "spring.rabbitmq.publisher-returns", "true",
-            "spring.datasource.connection-fetch", "lazy",
-            "spring.datasource.hikari.maximum-pool-size", "20");
+            "spring.datasource.connection-fetch", "lazy");
 
-    /** One connection for each consumer. The direct container runs a listener without a hand-over to another thread. */
+    /** The direct container runs a listener without a hand-over to another thread. */
     static final Map<String, String> SUBSCRIBING = Map.of(
             "spring.rabbitmq.listener.type", "direct",
             "spring.rabbitmq.listener.direct.consumers-per-queue", "12",
-            "spring.rabbitmq.listener.direct.prefetch", "64",
-            "spring.datasource.hikari.maximum-pool-size", "12");
+            "spring.rabbitmq.listener.direct.prefetch", "64");
 
     private static final String EXCHANGE = "modulith.events";
     private static final String ROUTING_KEY = "deposit.made";

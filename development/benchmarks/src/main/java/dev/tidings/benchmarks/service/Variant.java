@@ -9,6 +9,8 @@ public enum Variant {
     LISTS,
     /** Tidings: an ordered queue. */
     ORDERED,
+    /** All deposits are for one account. */
+    HOT_KEY,
     /** db-scheduler: a task waits for the next poll. */
     POLLING,
     /** Modulith on Kafka: each sender waits for its confirm. */

@@ -20,8 +20,7 @@ class WithModulith implements Deposits {
             "spring.modulith.events.jdbc.use-legacy-structure", "true",
             "spring.modulith.events.republish-outstanding-events-on-restart", "true",
             "spring.modulith.events.externalization.enabled", "false",
-            "spring.task.execution.pool.core-size", "16",
-            "spring.datasource.hikari.maximum-pool-size", "26");
+            "spring.task.execution.pool.core-size", "16");
 
     private final Books books;
     private final ApplicationEventPublisher events;

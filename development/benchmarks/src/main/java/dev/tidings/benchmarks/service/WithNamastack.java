@@ -37,8 +37,7 @@ class WithNamastack implements Deposits {
             "spring.rabbitmq.cache.channel.size", "64",
             "spring.rabbitmq.publisher-confirm-type", "correlated",
             "spring.rabbitmq.publisher-returns", "true",
-            "spring.datasource.hikari.schema", "bench",
-            "spring.datasource.hikari.maximum-pool-size", "20");
+            "spring.datasource.hikari.schema", "bench");
 
     private final Books books;
     private final Outbox outbox;

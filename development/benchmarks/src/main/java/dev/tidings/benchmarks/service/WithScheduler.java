@@ -32,13 +32,12 @@ public final class WithScheduler implements Deposits, AutoCloseable {
         %2$s;
         create index on %1$s (execution_time)""".formatted(TASKS, SpringStack.VACUUM);
 
-    /** Its manual names these limits for a high throughput. Each thread has a connection. */
+    /** Its manual names these limits for a high throughput. */
     static final Map<String, String> SETTINGS = Map.of(
             "threads", "16",
             "lower-limit", "1.0",
             "upper-limit", "4.0",
-            "polling-interval", "100ms",
-            "spring.datasource.hikari.maximum-pool-size", "26");
+            "polling-interval", "100ms");
 
     private final Books books;
     private final TransactionTemplate transactions;

@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Import;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Services as the getting-started page writes them. */
@@ -37,6 +38,7 @@ final class WithTidings {
 
     /** One application with both ends. */
     @Import({Publishing.class, Subscribing.class})
+    @Component
     static class Alone {
         private final Books books;
 
@@ -77,6 +79,7 @@ final class WithTidings {
 
     @Import(TakingLists.class)
     @EnableAutoConfiguration
+    @Component
     static class Subscribing {
 
         private final Books books;
@@ -98,6 +101,7 @@ final class WithTidings {
 
     /** Earlier releases have no such handlers. */
     @ConditionalOnProperty(Service.HAS_LISTS)
+    @Component
     static class TakingLists {
         private final Books books;
 

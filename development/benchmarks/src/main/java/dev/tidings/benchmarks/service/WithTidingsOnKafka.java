@@ -6,6 +6,7 @@ import dev.tidings.Subject;
 import dev.tidings.spring.Subscribe;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The services of {@link WithTidings} with a topic for each subscription, so that only one group reads a record. */
@@ -60,6 +61,7 @@ public final class WithTidingsOnKafka {
     }
 
     @EnableAutoConfiguration
+    @Component
     record SubscribingEarlier(Books books) {
 
         @Subscribe(queue = "books.earlier.made.queue")
@@ -74,6 +76,7 @@ public final class WithTidingsOnKafka {
     }
 
     @EnableAutoConfiguration
+    @Component
     static class Subscribing {
 
         private final Books books;

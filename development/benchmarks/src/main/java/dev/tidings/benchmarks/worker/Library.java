@@ -43,6 +43,9 @@ public enum Library {
     MODULITH_ALONE("Spring Modulith"),
     DB_SCHEDULER("db-scheduler"),
     STARTER_ALONE("Tidings"),
+    FOUR_SCHEDULERS("db-scheduler"),
+    FOUR_STARTERS("Tidings"),
+    ONE_STARTER("Tidings, one instance"),
     POSTGRES_QUEUE("Tidings"),
     EXTERNALIZER("Spring stack"),
     KAFKA_LISTENER("Spring stack"),
@@ -87,6 +90,7 @@ public enum Library {
 
     /** Returns the start of its schemas' names. The archive's switch applies to a whole schema. */
     public String schemaPrefix() {
+        if (this == ONE_STARTER) return "single_";
         return hasArchive() ? "archiving_" : "";
     }
 
@@ -125,7 +129,9 @@ public enum Library {
             case STARTER_SUBSCRIBER, ARCHIVING_SUBSCRIBER -> new ServiceContender(Service.SUBSCRIBER, place);
             case MODULITH_ALONE -> new ServiceContender(Service.REGISTRY, place);
             case DB_SCHEDULER -> new ServiceContender(Service.SCHEDULER, place);
-            case STARTER_ALONE -> new ServiceContender(Service.QUEUES, place);
+            case STARTER_ALONE, ONE_STARTER -> new ServiceContender(Service.QUEUES, place);
+            case FOUR_SCHEDULERS -> new ServiceContender(Service.SCHEDULER, place, 4);
+            case FOUR_STARTERS -> new ServiceContender(Service.QUEUES, place, 4);
             case POSTGRES_QUEUE -> new QueueContender(place);
             case EXTERNALIZER -> new ServiceContender(Service.EXTERNALIZER, place);
             case KAFKA_LISTENER -> new ServiceContender(Service.KAFKA_LISTENER, place);
