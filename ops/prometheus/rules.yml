@@ -242,6 +242,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: {{ $value }} handlers of {{ $labels.messaging_destination_name }} do not return"
           action: "Search the instance's log for 'handler stuck'. Remove the cause, or restart the instance."
+      - alert: TidingsPoolHeld
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="pool-held"})
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: slow handlers of {{ $labels.messaging_destination_name }} keep other queues from the pool"
+          action: "Enlarge the pool, or lower the concurrency of this queue. ./tidings doctor names the queues that wait."
       - alert: TidingsBrokerRefuses
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="broker-refuses"})
         for: 1m

@@ -178,6 +178,15 @@ public interface Subscription {
     }
 
     /**
+     * Runs each call of a handler on a new platform thread. For handlers that compute for long, or block in native code.
+     * Default: a new virtual thread, which costs less. If such handlers occupy all carriers of virtual threads, other work
+     * waits for a moment, until Tidings lets the JVM start more.
+     */
+    default Subscription platformThreads() {
+        return QueueSubscription.from(this).platformThreads();
+    }
+
+    /**
      * Handles messages without the inbox: faster, but a message that comes twice is handled twice. For handlers without
      * an effect, or with the same effect each time. Cannot be {@link #batched} or {@link #ordered()}.
      */

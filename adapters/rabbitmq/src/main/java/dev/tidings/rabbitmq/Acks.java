@@ -27,6 +27,8 @@ final class Acks {
     private final Gathering socket;
     private final ScheduledExecutorService clock;
     private final Runnable finished;
+    private final Runnable acked;
+    private final int prefetch;
     private final int enough;
     private long last; // the client delivers one message at a time
     private boolean hasGap;
@@ -44,16 +46,26 @@ final class Acks {
     private boolean scheduled;
     private boolean hurried;
     private boolean finishing;
+    private int unacked; // as the broker will count them
+    private boolean fills;
+    private boolean isHeld;
 
     /**
      * @param finished called once, when no more acks can come; called with the lock held, so it must not wait for the
      *     broker
      */
     Acks(Channel channel, int prefetch, ScheduledExecutorService clock, Runnable finished) {
+        this(channel, prefetch, clock, finished, () -> {});
+    }
+
+    /** @param acked called for each ack, before it is sent */
+    Acks(Channel channel, int prefetch, ScheduledExecutorService clock, Runnable finished, Runnable acked) {
+        this.acked = acked;
         this.channel = channel;
         this.socket = Gathering.of(channel.getConnection());
         this.clock = clock;
         this.finished = finished;
+        this.prefetch = prefetch;
         this.enough = Math.clamp(prefetch / 4, 1, MOST_TO_WAIT_FOR);
         this.waiting = new long[enough];
     }
@@ -92,6 +104,7 @@ final class Acks {
             tag.after = ends;
             ends.before.after = tag;
             ends.before = tag;
+            isHeld |= ++unacked == prefetch && fills && !hurried;
         } finally {
             lock.unlock();
         }
@@ -99,15 +112,48 @@ final class Acks {
         return tag;
     }
 
+    /**
+     * Sets whether acks wait for their full time, and stop altogether once the whole prefetch is here. No delivery is under
+     * way then, so the consumer can be replaced. {@link #hurry()} lets them go.
+     */
+    void holdWhenFull(boolean holds) {
+        lock.lock();
+        try {
+            fills = holds;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean isHeld() {
+        lock.lock();
+        try {
+            return isHeld;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether the broker has been told of each delivery. */
+    boolean isIdle() {
+        lock.lock();
+        try {
+            return unacked == 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Acks a delivery. Call it once for each tag. */
     void ack(Tag tag) {
         boolean now;
+        acked.run();
         lock.lock();
         try {
             settled(tag);
             if (count == waiting.length) waiting = Arrays.copyOf(waiting, 2 * count); // writers are slow
             waiting[count++] = tag.number;
-            now = hurried || count >= enough || (!scheduled && !schedule());
+            now = hurried || (count >= enough && !fills) || (!scheduled && !schedule());
         } finally {
             lock.unlock();
         }
@@ -122,6 +168,7 @@ final class Acks {
             lock.lock();
             try {
                 settled(tag);
+                unacked--;
             } finally {
                 lock.unlock();
             }
@@ -145,6 +192,7 @@ final class Acks {
         lock.lock();
         try {
             hurried = true;
+            isHeld = false;
             finishing |= finish;
         } finally {
             lock.unlock();
@@ -197,8 +245,9 @@ final class Acks {
     private Batch take() {
         lock.lock();
         try {
-            var tags = Arrays.copyOf(waiting, count);
-            count = 0;
+            var tags = Arrays.copyOf(waiting, isHeld ? 0 : count);
+            count -= tags.length;
+            unacked -= tags.length;
             return new Batch(tags, ends.after == ends ? Long.MAX_VALUE : ends.after.number);
         } finally {
             lock.unlock();

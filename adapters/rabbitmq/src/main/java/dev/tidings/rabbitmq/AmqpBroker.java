@@ -5,6 +5,8 @@ import dev.tidings.BrokerCondition;
 import dev.tidings.BrokerStatus;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.ports.KnownTopology;
+import dev.tidings.internal.ports.PrefetchWindow;
+import dev.tidings.internal.ports.Prefetches;
 import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.internal.ports.ReaderTags;
 import dev.tidings.internal.ports.Routing;
@@ -47,6 +49,8 @@ final class AmqpBroker implements Broker {
     private final Conditions conditions = new Conditions();
     private final Semaphore turnToDeclare = new Semaphore(1, true);
     private final ReaderTags tags = new ReaderTags();
+    private final Prefetches prefetches = new Prefetches();
+    private final TopologyMode mode;
     private final KnownTopology known = new KnownTopology(Environment.system());
     private final ExistingParts existing;
     private final @Nullable Integer priority;
@@ -65,6 +69,7 @@ final class AmqpBroker implements Broker {
             PublishingSide.Limits limits,
             @Nullable Integer priority) {
         var environment = Environment.system();
+        this.mode = topology;
         this.existing = existing;
         this.priority = priority;
         this.publishingSide = new PublishingSide(
@@ -128,8 +133,17 @@ final class AmqpBroker implements Broker {
             String queue, int prefetch, Consumer<Delivery> receiver, @Nullable TemporaryQueue temporary) {
         if (prefetch < 1 || prefetch > 65_535)
             throw new IllegalArgumentException("prefetch must be 1 to 65535: " + prefetch);
+        var wanted = prefetches.windowOf(queue, prefetch);
+        // A foreign queue may have a single active consumer, whose replacement would hand it to another instance.
+        boolean isOwn = mode == TopologyMode.DECLARE && !existing.queues().contains(queue);
         var consumer = new QueueReader(
-                queue, prefetch, receiver, consuming::nudge, consumingSide.clock, conditions, temporary);
+                queue,
+                isOwn ? wanted : PrefetchWindow.fixed(prefetch),
+                receiver,
+                consuming::nudge,
+                consumingSide.clock,
+                conditions,
+                temporary);
         tags.of(queue).ifPresent(consumer::show);
         consumingSide.readers.add(consumer);
         consumingSide.startIfWanted();
@@ -176,6 +190,7 @@ final class AmqpBroker implements Broker {
     public <T> @Nullable T adapterPort(Class<T> port) {
         if (port == KnownTopology.class) return port.cast(known);
         if (port == Routing.class) return port.cast(routing);
+        if (port == Prefetches.class) return port.cast(prefetches);
         if (port == ReaderTags.class) return port.cast(tags);
         return port == QueueAdmin.class ? port.cast(admin) : null;
     }

@@ -11,6 +11,7 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.BrokerCondition;
 import dev.tidings.internal.background.FaultLog;
+import dev.tidings.internal.ports.PrefetchWindow;
 import dev.tidings.internal.ports.ReaderTag;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.IncomingMessage;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,9 @@ final class QueueReader {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
     private static final Duration LASTING = Duration.ofSeconds(5);
 
+    /** Each change of the prefetch needs a new channel, so bursts must not cause one each. */
+    private static final Duration NARROWS_AFTER = Duration.ofSeconds(10);
+
     /**
      * At a consumer timeout, RabbitMQ 4.3 takes back only the expired deliveries, and the next consumer gets later ones
      * before the rest. This argument raises the timeout to 24 days. Earlier versions ignore it, and take back all.
@@ -43,7 +48,7 @@ final class QueueReader {
     private static final Map<String, Object> ORDERED = Map.of("x-consumer-timeout", Integer.MAX_VALUE);
 
     private final String queue;
-    private final int prefetch;
+    private final PrefetchWindow window;
     private final Consumer<Delivery> receiver;
     private final Runnable ended;
     private final ScheduledExecutorService clock;
@@ -51,6 +56,7 @@ final class QueueReader {
     private final @Nullable TemporaryQueue temporary;
     private final Retry retry = new Retry(LONGEST_WAIT);
     private @Nullable Receiver current; // guarded by this
+    private final List<Receiver> replaced = new ArrayList<>(); // guarded by this; their deliveries are still handled
     private volatile long since; // when the current channel was opened
     private String tag = ""; // guarded by this
     private @Nullable ReaderTag shown; // guarded by this
@@ -64,13 +70,13 @@ final class QueueReader {
             Runnable ended,
             ScheduledExecutorService clock,
             Conditions conditions) {
-        this(queue, prefetch, receiver, ended, clock, conditions, null);
+        this(queue, PrefetchWindow.fixed(prefetch), receiver, ended, clock, conditions, null);
     }
 
     /** @param temporary creates a queue for each channel; null if the queue is durable */
     QueueReader(
             String queue,
-            int prefetch,
+            PrefetchWindow window,
             Consumer<Delivery> receiver,
             Runnable ended,
             ScheduledExecutorService clock,
@@ -79,7 +85,7 @@ final class QueueReader {
         this.temporary = temporary;
         this.conditions = conditions;
         this.queue = queue;
-        this.prefetch = prefetch;
+        this.window = window;
         this.receiver = receiver;
         this.ended = ended;
         this.clock = clock;
@@ -128,7 +134,7 @@ final class QueueReader {
         if (!isMissing() || retry.waitAt(System.nanoTime()) > 0) return true;
         try {
             if (ordered) openOrdered(connection);
-            else open(connection, Map.of());
+            else open(connection, Map.of(), window.size());
             conditions.resolve(about());
             return true;
         } catch (IOException | ShutdownSignalException e) {
@@ -148,31 +154,79 @@ final class QueueReader {
     /** From RabbitMQ 4.3.2 on, a classic queue refuses the argument, because it has no such timeout. */
     private void openOrdered(Connection connection) throws IOException {
         try {
-            open(connection, ORDERED);
+            open(connection, ORDERED, window.wide());
         } catch (IOException e) {
             var refusal = Refusal.of(e);
             if (refusal == null || refusal.code() != AMQP.PRECONDITION_FAILED) throw e;
-            open(connection, Map.of());
+            open(connection, Map.of(), window.wide());
         }
     }
 
     @SuppressWarnings("CatchingUnchecked")
-    private void open(Connection connection, Map<String, Object> arguments) throws IOException {
+    private void open(Connection connection, Map<String, Object> arguments, int prefetch) throws IOException {
         conditions.forget(aboutOversized()); // the message comes again if it is still there
         var opened = Channels.open(connection);
         try {
-            var reading = new Receiver(opened);
+            var reading = new Receiver(opened, prefetch);
             opened.basicQos(prefetch);
             if (temporary != null) tag = temporary.consumeOn(opened, reading);
             else if (shown == null) tag = opened.basicConsume(queue, false, arguments, reading);
             else tag = opened.basicConsume(queue, false, shown.text(), false, false, arguments, reading);
             current = reading;
             since = System.nanoTime();
-            opened.addShutdownListener(this::ended); // called at once if the channel is already closed
+            opened.addShutdownListener(
+                    signal -> { // called at once if the channel is already closed
+                        if (!reading.isReplaced) ended(signal);
+                    });
+            if (prefetch > window.narrow()) narrowLater(reading);
         } catch (Throwable e) {
             opened.abort(); // an unknown consumer would keep messages
             throw e;
         }
+    }
+
+    /**
+     * Gives the queue a consumer with another prefetch, because a quorum queue cannot change that of a running one. The old
+     * consumer ends afterwards, so that the queue always has one.
+     */
+    @SuppressWarnings("ReferenceEquality") // each channel has its own receiver
+    private synchronized void replace(Receiver old, int prefetch) {
+        var oldTag = tag;
+        try {
+            if (cancelled || current != old || !old.getChannel().isOpen()) return;
+            open(old.getChannel().getConnection(), Map.of(), prefetch);
+            old.isReplaced = true;
+            replaced.removeIf(each -> !each.getChannel().isOpen());
+            replaced.add(old);
+            old.getChannel().basicCancel(oldTag);
+        } catch (IOException | ShutdownSignalException e) {
+            log.debug("{}: cannot change the prefetch: {}", queue, Reason.of(e));
+            if (old.isReplaced) old.close();
+        } finally {
+            old.acks.hurry();
+        }
+    }
+
+    private void replaceSoon(Receiver old, int prefetch) {
+        try {
+            Thread.ofPlatform().daemon().name("tidings-prefetch").start(() -> replace(old, prefetch));
+        } catch (OutOfMemoryError e) {
+            old.acks.hurry();
+        }
+    }
+
+    /** The broker takes back a delivery that is under way at the cancel. So a single handler, which keeps the order, stays wide. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task ends by itself
+    private void narrowLater(Receiver wide) {
+        if (window.narrow() == 1
+                || cancelled
+                || clock.isShutdown()
+                || !wide.getChannel().isOpen()) return;
+        Runnable look = () -> {
+            if (window.wasQuickWithin(NARROWS_AFTER.toNanos()) || !wide.acks.isIdle()) narrowLater(wide);
+            else replaceSoon(wide, window.narrow());
+        };
+        clock.schedule(look, NARROWS_AFTER.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -226,10 +280,15 @@ final class QueueReader {
         cancelled = true;
         conditions.forget(about());
         conditions.forget(aboutOversized());
-        if (current == null || !current.getChannel().isOpen()) return;
+        replaced.forEach(this::giveBack);
+        if (current != null) giveBack(current);
+    }
+
+    private void giveBack(Receiver reading) {
+        if (!reading.getChannel().isOpen()) return;
         try {
-            current.acks.hurry(); // before another consumer gets the next messages
-            current.getChannel().close();
+            reading.acks.hurry(); // before another consumer gets the next messages
+            reading.getChannel().close();
         } catch (IOException | TimeoutException | AlreadyClosedException e) {
             log.debug("{}: channel closed during the return of its messages: {}", queue, Reason.of(e));
         }
@@ -245,14 +304,22 @@ final class QueueReader {
         private final Acks acks;
         private final List<Delivery> oversized = new ArrayList<>(); // the client calls one method at a time
 
-        Receiver(Channel channel) {
+        private boolean mayWiden;
+        private volatile boolean isReplaced;
+
+        Receiver(Channel channel, int prefetch) {
             super(channel);
-            this.acks = new Acks(channel, prefetch, clock, this::close);
+            this.mayWiden = prefetch < window.wide();
+            this.acks = new Acks(channel, prefetch, clock, this::close, window::ended);
         }
 
         @Override
         public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
             if (!acks.admits(envelope.getDeliveryTag())) return;
+            if (mayWiden) // an oversized message keeps its place for good
+            acks.holdWhenFull(window.size() == window.wide()
+                    || !oversized.isEmpty()
+                    || OversizedBodies.skippedSize(body) > 0);
             var open = acks.delivered(envelope.getDeliveryTag()); // before an ack for several can include it
             var message = new IncomingMessage(
                     queue, envelope.getExchange(), envelope.getRoutingKey(), Properties.incoming(properties), body);
@@ -267,6 +334,9 @@ final class QueueReader {
             if (skipped == 0) receiver.accept(delivery);
             else if (temporary == null) keep(delivery, skipped);
             else replaceQueue(skipped);
+            if (!mayWiden || !acks.isHeld()) return;
+            mayWiden = false;
+            replaceSoon(this, window.wide());
         }
 
         /** The consumer of a temporary queue learns of a missed message by its new queue. */

@@ -163,7 +163,7 @@ final class DeliverySchedule {
         simulation.run(this::isSubscribed, MOST_STEPS, LONGEST_CHAOS);
         services.subList(1, plan.consuming()).forEach(Service::start);
         for (int i = 0; i < plan.publishing(); i++) {
-            var service = new Service(world, "a" + i, traffic.to(storeA), publishing(i));
+            var service = new Service(world, "a" + i, traffic.to(storeA, sends.isRush()), publishing(i));
             services.add(service);
             service.start();
         }
@@ -333,8 +333,9 @@ final class DeliverySchedule {
     private void publish(Tidings tidings, int which, SimulatedProcess process) {
         while (published[which] < failovers.work(plan.events())) {
             failovers.rest(process);
-            batches.rest(process);
+            if (!sends.isRush()) batches.rest(process);
             int number = published[which]++;
+            if (sends.isRush()) Rush.rest(process, number);
             business.publish(tidings, subject(sends.sharesSubjects() ? 0 : which, number % plan.subjects()), process);
         }
         publishing[which]--;

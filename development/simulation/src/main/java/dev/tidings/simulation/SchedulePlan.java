@@ -75,6 +75,35 @@ record SchedulePlan(
 
     /** Returns this plan with two publishers if they share subjects, and without faults if there must be none. */
     SchedulePlan fittedTo(SendPlan sends) {
+        return (sends.isRush() ? rushed() : this).withPublishersOf(sends);
+    }
+
+    private SchedulePlan rushed() {
+        return new SchedulePlan(
+                publishing,
+                consuming,
+                Rush.EVENTS,
+                Rush.SUBJECTS,
+                oneLane,
+                crash / Rush.CALMER,
+                outage / Rush.CALMER,
+                pause / Rush.CALMER,
+                disruptions,
+                closing,
+                failing / Rush.CALMER,
+                broken / Rush.CALMER,
+                killers / Rush.CALMER,
+                away,
+                batch,
+                concurrency,
+                queues,
+                new Network(
+                        network.lost() / Rush.CALMER,
+                        network.refused() / Rush.CALMER,
+                        network.slowest().dividedBy(Rush.CALMER)));
+    }
+
+    private SchedulePlan withPublishersOf(SendPlan sends) {
         int publishers = sends.sharesSubjects() ? 2 : publishing;
         return sends.isFaultless()
                 ? new SchedulePlan(

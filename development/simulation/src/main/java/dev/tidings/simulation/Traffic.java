@@ -50,24 +50,30 @@ final class Traffic {
     }
 
     Function<SimulatedProcess, StoreFixture> to(StoreFixture database) {
+        return to(database, false);
+    }
+
+    Function<SimulatedProcess, StoreFixture> to(StoreFixture database, boolean isSaturated) {
         var store = database.store();
         return process -> new Connected(
                 plan.reserves()
-                        ? Reservations.with(store, counting(Reservations.of(store), process))
+                        ? Reservations.with(store, counting(Reservations.of(store), process, isSaturated))
                         : Reservations.off(store),
                 database.dataSource());
     }
 
-    private ReservingOutbox counting(ReservingOutbox outbox, SimulatedProcess process) {
+    private ReservingOutbox counting(ReservingOutbox outbox, SimulatedProcess process, boolean isSaturated) {
         return new ReservingOutbox() {
             @Override
             public void add(Connection transaction, List<PendingMessage> messages) throws SQLException {
                 outbox.add(transaction, messages);
+                if (isSaturated) Rush.insert(process);
             }
 
             @Override
             public void reserve(Connection transaction, List<Reservation> messages) throws SQLException {
                 outbox.reserve(transaction, messages);
+                if (isSaturated) Rush.insert(process);
             }
 
             @Override

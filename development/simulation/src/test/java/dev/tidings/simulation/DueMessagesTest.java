@@ -1,4 +1,4 @@
-package dev.tidings.simulation.engines;
+package dev.tidings.simulation;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;

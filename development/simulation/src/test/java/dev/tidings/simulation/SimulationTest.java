@@ -29,6 +29,19 @@ class SimulationTest {
             assertThat(new DeliverySchedule(seed).run()).isEqualTo(new DeliverySchedule(seed).run());
     }
 
+    /** Without faults and with quick confirms, only the pressure sends messages the relay's way. */
+    @Test
+    void a_rush_moves_messages_to_the_relay_and_back() {
+        var sends = new SendPlan(true, true, 1, false, false, 0, 0, false).rushed();
+        var results = LongStream.range(0, 5)
+                .mapToObj(seed -> new DeliverySchedule(seed, Wiring.SOUND, Failovers.NONE, sends).run())
+                .toList();
+
+        assertThat(results).allSatisfy(each -> assertThat(each.violation()).isEmpty());
+        assertThat(results)
+                .anySatisfy(each -> assertThat(each.traffic().percentDirect()).isBetween(50.0, 80.0));
+    }
+
     @Test
     void a_thread_that_never_waits_fails_the_simulation() {
         var simulation = new Simulation(1);

@@ -60,7 +60,7 @@ final class SchemaCommand implements Runnable {
 
     private String script() {
         if (!broker) return Migrations.script(schema, after);
-        if (after < 0 || after > 1)
+        if (after < 0 || after > 2)
             throw new ParameterException(
                     spec.commandLine(), "The queues have their own numbers. To update them, use --after 1.");
         boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--schema");

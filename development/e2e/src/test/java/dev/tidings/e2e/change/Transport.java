@@ -11,7 +11,7 @@ import dev.tidings.testkit.rabbit.RabbitNode;
 import java.util.Map;
 import javax.sql.DataSource;
 
-enum Transport {
+public enum Transport {
     POSTGRES,
     RABBITMQ,
     KAFKA;
@@ -28,7 +28,7 @@ enum Transport {
         };
     }
 
-    Broker connect(DataSource pool, String prefix) {
+    public Broker connect(DataSource pool, String prefix) {
         return switch (this) {
             case POSTGRES -> PostgresBroker.of(pool);
             case RABBITMQ ->

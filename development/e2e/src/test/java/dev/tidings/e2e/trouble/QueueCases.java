@@ -16,6 +16,7 @@ import static java.util.Map.entry;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.PublishOptions;
+import dev.tidings.Subscription;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.e2e.trouble.Case.Remedy;
@@ -39,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
 /** Troubles of messages that have not taken effect. */
@@ -63,6 +65,7 @@ final class QueueCases {
                 entry(QUEUE_LATE, QueueCases::oldMessageInSlowHandler),
                 entry(OVER_AGE_BUDGET, QueueCases::retryBeyondBudget),
                 entry(HANDLERS_STUCK, QueueCases::handlerIgnoresTimeout),
+                entry(TroubleKind.POOL_HELD, QueueCases::slowQueuesHoldThePool),
                 entry(CIRCUIT_BREAKER_OPEN, QueueCases::breakerWithSlowProbes));
     }
 
@@ -191,6 +194,21 @@ final class QueueCases {
     private static Remedy retryBeyondBudget(Ward ward) throws Exception {
         ward.start(builder -> builder.subscribe(ward.mail.subscription().ageBudget(Duration.ofSeconds(5))));
         return failOnce(ward);
+    }
+
+    /** The pool has three connections for handlers, and each of four queues wants one. */
+    private static Remedy slowQueuesHoldThePool(Ward ward) throws Exception {
+        var end = new CountDownLatch(1);
+        ward.start(builder -> {
+            for (var queue : List.of(Mail.QUEUE, "b.queue", "c.queue", "d.queue"))
+                builder.subscribe(Subscription.of(queue).on(UserCreated.class, (message, tx) -> {
+                    tx.connection();
+                    end.await();
+                }));
+            return builder;
+        });
+        ward.publish(ADA);
+        return end::countDown;
     }
 
     private static Remedy handlerIgnoresTimeout(Ward ward) throws Exception {

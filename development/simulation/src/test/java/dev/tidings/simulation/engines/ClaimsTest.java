@@ -14,6 +14,7 @@ import dev.tidings.simulation.engines.Stage.Begun;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,7 +128,7 @@ class ClaimsTest {
     }
 
     @Test
-    void claims_are_limited_by_the_concurrency() throws Exception {
+    void slow_handlers_get_no_more_claims_than_can_run() throws Exception {
         stage.start(
                 "one",
                 instance -> takesAtItsSecondTry(ofHours(1))
@@ -139,7 +140,23 @@ class ClaimsTest {
         stage.passes(ofSeconds(60));
 
         assertThat(stage.store().retries().status(UnhandledFilter.ALL).underWay())
-                .isEqualTo(4);
+                .isOne();
+    }
+
+    @Test
+    void two_instances_share_slow_retries() {
+        for (var name : List.of("one", "two"))
+            stage.start(
+                    name,
+                    instance -> takesAtItsSecondTry(ofHours(1))
+                            .apply(instance)
+                            .concurrency(16)
+                            .retry(Backoff.fixed(ofSeconds(10)).jitter(0).attempts(2)));
+        publishTwenty();
+
+        stage.passes(ofSeconds(60));
+
+        assertThat(stage.begun()).hasSize(40);
     }
 
     @Test
@@ -158,7 +175,9 @@ class ClaimsTest {
         int looks = (int) stage.called("Returns.claim").stream()
                 .filter(at -> at.compareTo(stage.begun().get(20).at()) >= 0)
                 .count();
-        assertThat(looks).as("each poll returns several messages").isBetween(4, 14);
+        assertThat(looks)
+                .as("after ten quick ones, each poll returns several messages")
+                .isBetween(4, 16);
     }
 
     @Test

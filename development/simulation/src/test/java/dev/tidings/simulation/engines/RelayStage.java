@@ -131,7 +131,9 @@ final class RelayStage {
                     name,
                     started -> Subscription.of(Stage.QUEUE)
                             .on(BellPressed.class, (message, tx) -> received.add(message.data())),
-                    builder -> builder.broker(this).relay(relay).types(BellPressed.class, Repaired.class));
+                    builder -> builder.broker(this)
+                            .relay(relay)
+                            .types(BellPressed.class, Repaired.class, Stage.Open.class));
         }
 
         Instance instance() {

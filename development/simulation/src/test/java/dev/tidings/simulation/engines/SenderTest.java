@@ -20,10 +20,14 @@ import dev.tidings.simulation.engines.RelayStage.Sent;
 import dev.tidings.simulation.engines.Stage.BellPressed;
 import dev.tidings.simulation.engines.Stage.Instance;
 import dev.tidings.spi.PublishOutcome;
+import dev.tidings.spi.store.OutboxParts;
+import dev.tidings.spi.store.OutboxRecords;
 import dev.tidings.spi.store.Store;
+import dev.tidings.testkit.ForwardingStore;
 import dev.tidings.testkit.internal.simulation.SimulatedStore;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -219,6 +223,45 @@ class SenderTest {
         stage.passes(ofMillis(30));
 
         assertThat(sent()).containsExactly(FIRST, SECOND);
+    }
+
+    @Test
+    void the_relay_reads_a_follower_only_when_it_comes_and_when_it_is_free() {
+        var reads = new ArrayList<Object>();
+        stage.adaptStores(store -> countingReads(Reservations.on(store), reads));
+        var active = start("active");
+        var other = start("other");
+        relays.answersTake(ofSeconds(1));
+        commits(other, FIRST);
+        relays.answersTake(Duration.ZERO);
+
+        for (int i = 2; i <= 40; i++) commits(active, new BellPressed("front", i));
+        commits(active, new BellPressed("back", 1));
+        assertThat(sent()).containsExactly(FIRST, new BellPressed("back", 1));
+        drain();
+
+        assertThat(sent().stream()
+                        .map(BellPressed.class::cast)
+                        .filter(each -> each.door().equals("front")))
+                .map(BellPressed::time)
+                .hasSize(40)
+                .isSorted();
+        assertThat(reads).hasSizeBetween(39, 1 + 2 * 39);
+    }
+
+    private static Store countingReads(Store store, List<Object> reads) {
+        var parts = store.outbox();
+        var records = PortStub.of(OutboxRecords.class, parts.records(), (method, real) -> {
+            var answer = real.call();
+            if (answer instanceof OutboxRecords.Claim claim) reads.addAll(claim.rows());
+            return answer;
+        });
+        return new ForwardingStore(store) {
+            @Override
+            public OutboxParts outbox() {
+                return new OutboxParts(parts.outbox(), parts.schedule(), parts.lanes(), records, parts.signal());
+            }
+        };
     }
 
     @Test

@@ -51,7 +51,7 @@ final class ConsumerFactory {
     private final Consumers.Parts parts;
     private final Consumers.@Nullable StoreParts store;
     private final IsolationGate isolation;
-    private final ConnectionLimiter limiter;
+    final ConnectionLimiter limiter;
     // Of the consumers that were built so far.
     final List<ReturnReader> returnReaders = new ArrayList<>();
     final Map<String, Inlet> inlets = new HashMap<>();
@@ -176,6 +176,7 @@ final class ConsumerFactory {
         var handlers = new Handlers(handled, subscription, store == null ? null : store.answers(), parts.format());
         boolean isOnce = store != null && (subscription.isOnce() || subscription.isOwn());
         var calls = callsOf(queue, subscription.timeout()).limitedBy(limiter, isOnce);
+        if (subscription.isOnPlatformThreads()) calls = calls.onPlatformThreads();
         var report = new AttemptReport(queue, parts.listeners(), parts.counts().of(queue), parts.environment());
         return new Pipeline(
                 queue, deduplication, handlers, calls, parts.tracing(), report, FailureClassifier::isOwnOutage);

@@ -19,7 +19,9 @@ import dev.tidings.internal.monitoring.MessageCounts;
 import dev.tidings.internal.subscription.ExchangePast;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.text.Advice;
+import dev.tidings.internal.transaction.ConnectionLimiter;
 import dev.tidings.internal.transaction.UnitOfWork;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
@@ -42,6 +44,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +60,7 @@ public final class Consumers {
     private final List<ReturnReader> retries;
     private final Map<String, Inlet> inlets;
     private final List<PeerSubjects> peerSubjects;
+    private final ConnectionLimiter limiter;
     private final @Nullable StoreParts store;
     private final @Nullable PauseWatch pauses;
 
@@ -100,6 +104,7 @@ public final class Consumers {
         this.consumers = subscriptions.stream().map(factory::consumerOf).toList();
         this.retries = factory.returnReaders;
         this.inlets = factory.inlets;
+        this.limiter = factory.limiter;
         this.peerSubjects = factory.peerSubjects;
         this.store = store;
         this.pauses = store == null ? null : new PauseWatch(store.pauses(), consumers, parts.watch(), environment);
@@ -107,7 +112,10 @@ public final class Consumers {
 
     /** Returns the troubles of the subscriptions' setup. */
     public List<Trouble> troubles() {
-        return peerSubjects.stream().flatMap(each -> each.troubles().stream()).toList();
+        var held = limiter.blamed().stream()
+                .map(each -> TroubleKind.POOL_HELD.at(each.queue(), each.connections(), each.reason()));
+        return Stream.concat(peerSubjects.stream().flatMap(each -> each.troubles().stream()), held)
+                .toList();
     }
 
     private static void requireFit(QueueSubscription subscription, Parts parts) {

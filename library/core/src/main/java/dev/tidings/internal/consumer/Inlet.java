@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer;
 
+import dev.tidings.internal.ports.Port;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
@@ -80,6 +81,8 @@ public final class Inlet implements Source {
         }
 
         private void connect() {
+            var prefetches = Port.PREFETCHES.in(broker);
+            if (prefetches != null && !isOrdered()) prefetches.announce(subscription.queue());
             ofQueue = broker.consume(subscription.queue(), prefetch, receiver);
         }
 

@@ -36,20 +36,25 @@ public final class HandlerWatch {
     private final Set<String> committingEarly = ConcurrentHashMap.newKeySet();
     private final Set<Watched> running = ConcurrentHashMap.newKeySet();
     private final BackgroundTask task;
+    private final BackgroundTask carriers;
 
     public HandlerWatch(Environment environment) {
         this.environment = environment;
         // Handlers in endless loops can occupy all carriers of virtual threads.
         this.task = BackgroundTask.onOwnThread(
                 "tidings-handler-watch", environment, new FailurePauses(EVERY, EVERY), this::look);
+        this.carriers = BackgroundTask.onOwnThread(
+                "tidings-carrier-watch", environment, new FailurePauses(EVERY, EVERY), new CarrierWatch(running));
     }
 
     public void start() {
         task.start();
+        if (environment.equals(Environment.system())) carriers.start(); // a simulation has its own scheduler
     }
 
     public void stop() {
         task.stop();
+        carriers.stop();
     }
 
     /**
@@ -116,6 +121,14 @@ public final class HandlerWatch {
             this.queue = queue;
             this.work = work;
             this.patience = patience;
+        }
+
+        Thread thread() {
+            return thread;
+        }
+
+        String queue() {
+            return queue;
         }
 
         /** Starts the time again, for the next message of a batch. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -43,10 +44,14 @@ final class LaneCursor {
     private long highest;
     private final TreeMap<Long, Long> missing = new TreeMap<>(); // id → xmax when it was missed
     private final TreeSet<Long> again = new TreeSet<>();
+    private final TreeMap<Long, Postponed> postponed = new TreeMap<>();
     private OutboxRecords.Sweep range = OutboxRecords.Sweep.NONE;
     private long rangeXmax;
     private long lastSweep;
     private long sweepEvery = SWEEP_SOON_NANOS;
+
+    /** A row that a sender has, or that follows such a row. No claim asks for it until it is {@link #again}. */
+    record Postponed(String line, boolean isOfSender, long storedAt) {}
 
     LaneCursor(int lane, long epoch) {
         this.lane = lane;
@@ -74,7 +79,7 @@ final class LaneCursor {
             }
             lastSweep = now | 1;
         }
-        long after = again.size() > MOST_LISTED ? NOTHING_NEW : highest;
+        long after = again.size() + postponed.size() > MOST_LISTED ? NOTHING_NEW : highest;
         return new OutboxRecords.Position(lane, epoch, after, List.copyOf(ids), range);
     }
 
@@ -96,7 +101,7 @@ final class LaneCursor {
 
     /** Returns whether rows may appear that no signal announces. */
     boolean expectsMore() {
-        return !missing.isEmpty() || !again.isEmpty() || range.to() > 0;
+        return !missing.isEmpty() || !again.isEmpty() || !postponed.isEmpty() || range.to() > 0;
     }
 
     /**
@@ -123,6 +128,7 @@ final class LaneCursor {
         for (var id : came) {
             missing.remove(id);
             again.remove(id);
+            postponed.remove(id);
         }
         if (claim.complete()) forgetWhatNeverCame(asked, claim.xmin());
         var above = new TreeSet<Long>();
@@ -137,6 +143,7 @@ final class LaneCursor {
     long floor() {
         long floor = range.to() > 0 ? range.after() : highest;
         if (!missing.isEmpty()) floor = Math.min(floor, missing.firstKey() - 1);
+        if (!postponed.isEmpty()) floor = Math.min(floor, postponed.firstKey() - 1);
         return again.isEmpty() ? floor : Math.min(floor, again.first() - 1);
     }
 
@@ -156,7 +163,11 @@ final class LaneCursor {
 
     /** Returns whether the cursor will never ask for this row. */
     boolean hasPassed(long id) {
-        return id <= highest && !isInRange(id) && !missing.containsKey(id) && !again.contains(id);
+        return id <= highest
+                && !isInRange(id)
+                && !missing.containsKey(id)
+                && !again.contains(id)
+                && !postponed.containsKey(id);
     }
 
     private boolean isInRange(long id) {
@@ -168,12 +179,18 @@ final class LaneCursor {
         highest = 0;
         missing.clear();
         again.clear();
+        postponed.clear();
         range = OutboxRecords.Sweep.NONE;
     }
 
     /** Asks again for a claimed row that was not published, before all rows after it. */
     void again(long id) {
         if (!isInRange(id)) again.add(id);
+    }
+
+    /** Returns the postponed rows by their ids, for the caller to change. */
+    SortedMap<Long, Postponed> postponed() {
+        return postponed;
     }
 
     private void forgetWhatNeverCame(OutboxRecords.Position asked, long xmin) {

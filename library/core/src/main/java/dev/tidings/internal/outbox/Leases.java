@@ -4,12 +4,13 @@ import dev.tidings.RelaySettings;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Lane;
 import dev.tidings.spi.store.Lanes;
-import dev.tidings.spi.store.OutboxRecord;
+import dev.tidings.spi.store.OutboxRecords;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -215,9 +216,13 @@ final class Leases {
         return cursor != null && cursor.epoch() == epoch ? cursor : null;
     }
 
-    /** Lets the next claim return a row of this one again. */
-    void readAgain(OutboxRecord row) {
-        var cursor = cursors.get(row.lane());
-        if (cursor != null) cursor.again(row.id());
+    /** Returns the cursors of these positions by lane, without those of lost lanes. */
+    Map<Integer, LaneCursor> cursorsOf(List<OutboxRecords.Position> positions) {
+        var some = HashMap.<Integer, LaneCursor>newHashMap(positions.size());
+        for (var each : positions) {
+            var cursor = cursor(each.lane(), each.epoch());
+            if (cursor != null) some.put(each.lane(), cursor);
+        }
+        return some;
     }
 }

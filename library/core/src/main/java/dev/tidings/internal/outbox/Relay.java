@@ -72,6 +72,8 @@ public final class Relay {
     private final IdlePoll poll;
     private final OutboxLimit limit;
     private final ReservedRows reserved;
+    private final Pressure pressure;
+    private final RelayRests rests;
     private final RouteWatch routes;
     private final @Nullable Sender sender;
     private final BackgroundTask task;
@@ -105,6 +107,8 @@ public final class Relay {
         this.check = new CursorCheck(records, owner, environment);
         this.limit = new OutboxLimit(view, settings.maxWaiting());
         this.reserved = new ReservedRows(outbox, broker, environment);
+        this.pressure = new Pressure(environment::nanoTime, leases::owners);
+        this.rests = new RelayRests(pressure);
         this.routes = new RouteWatch(Port.ROUTES.in(records), broker, environment);
         var reserving = Port.RESERVATIONS.in(outbox);
         this.sender = reserving == null
@@ -131,6 +135,10 @@ public final class Relay {
     /** Returns the strategy that stores messages in the outbox, for this relay to publish. */
     public PublishStrategy publishStrategy() {
         return new StoreInOutbox(outbox, schedule, limit, this, sender);
+    }
+
+    Pressure pressure() {
+        return pressure;
     }
 
     public RouteWatch routes() {
@@ -199,8 +207,10 @@ public final class Relay {
     void wake(List<PendingMessage> messages) {
         long lanes = 0;
         for (var each : messages) lanes |= UnreadLanes.of(Reservation.lane(each));
+        boolean hurries = pressure.isOn() && Pressure.isUrgent(messages);
+        if (hurries) rests.hurry();
         long elsewhere = wakeFor(lanes);
-        if (elsewhere != 0) signal.sendForLanes(elsewhere);
+        if (elsewhere != 0) signal.sendForLanes(hurries ? UnreadLanes.ALL : elsewhere);
     }
 
     private void heard(long lanes) {
@@ -214,13 +224,14 @@ public final class Relay {
         long here = lanes & lanesHere;
         if (here != 0) {
             unread.add(here);
-            task.wake();
+            if (!rests.isResting()) task.wake();
         }
         return lanes & ~here;
     }
 
     private void wakeHere() {
         unread.addAll();
+        rests.hurry();
         task.wake();
     }
 
@@ -233,6 +244,8 @@ public final class Relay {
 
         @Override
         public Duration run() throws SQLException, InterruptedException {
+            var rest = rests.untilPass(environment.nanoTime());
+            if (rest.isPositive()) return rest;
             if (lanesAreFree.getAndSet(false)) leases.lookAgain();
             unread.skipIfIdle(poll, environment.nanoTime());
             boolean published = pass(unread.begin(environment.nanoTime()));
@@ -334,8 +347,10 @@ public final class Relay {
         if (positions.isEmpty()) return false;
         var room = batch == null ? new OutboxRecords.Limit(settings.batch(), settings.batchBytes()) : batch.room();
         var claim = records.claim(owner, positions, room);
-        var found = reserved.find(claim.rows());
-        var rows = reserved.others(noteSeen(positions, claim), found, leases::readAgain);
+        var cursors = leases.cursorsOf(positions);
+        var found = reserved.find(claim.rows(), cursors);
+        var rows = reserved.others(noteSeen(positions, claim), found, cursors);
+        rests.claimed(claim, room);
         leases.load().claimed(rows, leases.lanes().size(), environment.nanoTime());
         if (!rows.isEmpty()) {
             if (batch == null)

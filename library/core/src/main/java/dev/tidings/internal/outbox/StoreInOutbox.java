@@ -47,6 +47,23 @@ final class StoreInOutbox implements PublishStrategy {
 
     @Override
     public Stored storeToSend(List<PendingMessage> messages, Commit commit, Supplier<Connection> connection) {
+        // Such rows are reserved on either way, and their end comes only after the callbacks.
+        if (commit.hasCallbacks()) return storeAndOffer(messages, commit, connection);
+        var pressure = relay.pressure();
+        long began = pressure.begin();
+        var stored = pressure.isOn() && !Pressure.isUrgent(messages)
+                ? store(messages, connection)
+                : storeAndOffer(messages, commit, connection);
+        return hasCommitted -> {
+            try {
+                if (hasCommitted) pressure.committed(began);
+            } finally {
+                stored.ended(hasCommitted);
+            }
+        };
+    }
+
+    private Stored storeAndOffer(List<PendingMessage> messages, Commit commit, Supplier<Connection> connection) {
         var direct = sender;
         List<OpenSends.Send> sends = direct == null ? List.of() : direct.open(messages, commit);
         if (direct == null || sends.isEmpty()) return store(messages, connection);

@@ -31,6 +31,7 @@ public record Port<A, P>(Class<P> type, String without) {
     public static final Port<Broker, DeclaredTypes> DECLARED_TYPES =
             new Port<>(DeclaredTypes.class, "one type of key for each topic, which the order needs");
     public static final Port<Broker, LocalDelivery> LOCAL_DELIVERY = new Port<>(LocalDelivery.class, "");
+    public static final Port<Broker, Prefetches> PREFETCHES = new Port<>(Prefetches.class, "");
     public static final Port<Broker, KnownTopology> KNOWN_TOPOLOGY =
             new Port<>(KnownTopology.class, "the report of lost queues, and the wait for their subscribers");
     public static final Port<Broker, Routing> ROUTING = new Port<>(Routing.class, "");

@@ -28,64 +28,202 @@ record ConsumerSettings(
         Ordering ordering,
         @Nullable CircuitBreaker breaker,
         BareRules bare,
-        boolean isOwn) {
+        boolean isOwn,
+        boolean onPlatformThreads) {
 
     static final ConsumerSettings DEFAULT = new ConsumerSettings(
-            Subscription.DEFAULT_CONCURRENCY, 0, null, null, true, 0, null, Ordering.NONE, null, BareRules.NONE, false);
+            Subscription.DEFAULT_CONCURRENCY,
+            0,
+            null,
+            null,
+            true,
+            0,
+            null,
+            Ordering.NONE,
+            null,
+            BareRules.NONE,
+            false,
+            false);
 
     ConsumerSettings concurrency(int concurrency) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings perSecond(int perSecond) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings ageBudget(Duration ageBudget) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings timeout(Duration timeout) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings atLeastOnce() {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, false, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                false,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings batch(int batch) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings retry(RetryPolicy retry) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings ordering(Ordering ordering) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings breaker(CircuitBreaker breaker) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings bare(BareRules bare) {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                isOwn,
+                onPlatformThreads);
     }
 
     ConsumerSettings own() {
         return new ConsumerSettings(
-                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, true);
+                concurrency,
+                perSecond,
+                ageBudget,
+                timeout,
+                once,
+                batch,
+                retry,
+                ordering,
+                breaker,
+                bare,
+                true,
+                onPlatformThreads);
+    }
+
+    ConsumerSettings platformThreads() {
+        return new ConsumerSettings(
+                concurrency, perSecond, ageBudget, timeout, once, batch, retry, ordering, breaker, bare, isOwn, true);
     }
 
     RetryPolicy policy() {
@@ -109,7 +247,8 @@ record ConsumerSettings(
                 ordering.compareTo(other.ordering()) > 0 ? ordering : other.ordering(),
                 breaker == null ? other.breaker() : breaker,
                 bare.and(other.bare(), queue),
-                false);
+                false,
+                onPlatformThreads || other.onPlatformThreads());
     }
 
     private static int lowerRate(int one, int other) {

@@ -214,6 +214,15 @@ public final class QueueSubscription implements Subscription {
     }
 
     @Override
+    public QueueSubscription platformThreads() {
+        return with(settings.platformThreads());
+    }
+
+    public boolean isOnPlatformThreads() {
+        return settings.onPlatformThreads();
+    }
+
+    @Override
     public QueueSubscription atLeastOnce() {
         return with(settings.atLeastOnce());
     }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.spi.Transactions;
 import java.sql.Connection;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,13 +21,13 @@ public final class ConnectionLease implements AutoCloseable {
     private static final ThreadLocal<@Nullable ConnectionLease> OF_THREAD = new ThreadLocal<>();
 
     private final Thread thread = Thread.currentThread();
-    private final ConnectionLimiter limiter;
+    private final PoolShare share;
     private final @Nullable Deadline deadline;
     private final @Nullable String isolation;
     private final Consumer<Boolean> hasConnection;
     private final BooleanSupplier isCancelled;
     private final AtomicInteger held = new AtomicInteger();
-    private final AtomicBoolean hasPermit = new AtomicBoolean();
+    private volatile PoolShare.@Nullable Loan loan;
     private volatile @Nullable Connection ofTransaction;
     private boolean isOfFramework;
     private boolean isCutOff = true;
@@ -41,12 +40,12 @@ public final class ConnectionLease implements AutoCloseable {
      * @param isCancelled true from just before Tidings interrupts the handler
      */
     public ConnectionLease(
-            ConnectionLimiter limiter,
+            PoolShare share,
             @Nullable Deadline deadline,
             @Nullable String isolation,
             Consumer<Boolean> hasConnection,
             BooleanSupplier isCancelled) {
-        this.limiter = limiter;
+        this.share = share;
         this.deadline = deadline;
         this.isolation = isolation;
         this.hasConnection = hasConnection;
@@ -160,15 +159,17 @@ public final class ConnectionLease implements AutoCloseable {
         if (!Thread.currentThread().equals(thread)) throw new IllegalStateException("there is no connection to abort");
         boolean isFirst = held.get() == 0;
         var left = isFirst && deadline != null ? deadline.stop() : null;
+        var first = isFirst ? share.ask() : null;
+        if (first != null) loan = first;
         held.incrementAndGet();
         try {
-            if (isFirst) hasPermit.set(limiter.acquire());
+            if (first != null) first.awaitPermit();
             R taken = pool.run();
-            if (!limiter.limitsHolders()) releasePermit();
+            if (first != null) first.taken();
             return taken;
         } catch (Exception e) {
             isCutOff |= isFirst;
-            if (isFirst && hasPermit.get()) limiter.failed(e);
+            if (first != null) first.failed(e);
             giveBack();
             throw e;
         } finally {
@@ -177,11 +178,12 @@ public final class ConnectionLease implements AutoCloseable {
     }
 
     public void giveBack() {
-        if (held.decrementAndGet() == 0) releasePermit();
+        if (held.decrementAndGet() == 0) endLoan();
     }
 
-    private void releasePermit() {
-        if (hasPermit.getAndSet(false)) limiter.release();
+    private void endLoan() {
+        var ending = loan;
+        if (ending != null) ending.end();
     }
 
     public void abort() {
@@ -199,12 +201,12 @@ public final class ConnectionLease implements AutoCloseable {
             if (connection != null) connection.close();
             return this;
         });
-        releasePermit();
+        endLoan();
     }
 
     @Override
     public void close() {
         OF_THREAD.remove();
-        releasePermit();
+        endLoan();
     }
 }

@@ -4,9 +4,9 @@ import dev.tidings.UnavailableException;
 import dev.tidings.spi.DatabaseOutage;
 import dev.tidings.spi.Environment;
 import java.sql.SQLException;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -19,23 +19,21 @@ public final class ConnectionLimiter {
 
     static final int MOST_WAITING = 16;
 
-    /** After this time a handler goes on to the pool, which has a timeout of its own. */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
-
     private static final Map<String, String> SIZE_GETTERS = Map.of(
             "com.zaxxer.hikari.HikariDataSource", "getMaximumPoolSize",
             "org.apache.commons.dbcp2.BasicDataSource", "getMaxTotal",
             "org.apache.tomcat.jdbc.pool.DataSource", "getMaxActive");
 
     private final boolean limitsHolders;
-    private final Semaphore permits;
+    private final PoolPermits permits;
+    private final List<PoolShare> shares = new CopyOnWriteArrayList<>();
     private final Environment environment;
     private volatile @Nullable UnavailableException lastFailure;
 
     /** @param poolSize 0 if it is unknown */
     public ConnectionLimiter(int poolSize, int reserved, Environment environment) {
         this.limitsHolders = poolSize > 0;
-        this.permits = new Semaphore(limitsHolders ? Math.max(1, poolSize - reserved) : MOST_WAITING, true);
+        this.permits = new PoolPermits(limitsHolders ? Math.max(1, poolSize - reserved) : MOST_WAITING);
         this.environment = environment;
     }
 
@@ -72,30 +70,20 @@ public final class ConnectionLimiter {
         return SIZE_GETTERS.containsKey(name) || name.startsWith("org.postgresql.");
     }
 
+    /** Adds a queue. Call it before any handler runs. */
+    public PoolShare shareOf(String queue) {
+        var share = new PoolShare(queue, permits, this, environment);
+        shares.add(share);
+        return share;
+    }
+
     boolean limitsHolders() {
         return limitsHolders;
     }
 
-    /**
-     * Waits for a permit. Returns false if the caller goes on without one.
-     *
-     * @throws UnavailableException if the pool has failed another handler meanwhile. Otherwise all would wait for a dead
-     *     database one after another
-     */
-    @SuppressWarnings("ReferenceEquality") // each failure is a new object
-    boolean acquire() {
-        if (!permits.hasQueuedThreads() && permits.tryAcquire()) return true;
-        var before = lastFailure;
-        try {
-            if (!environment.tryAcquire(permits, 1, LONGEST_WAIT)) return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the pool must see the interrupt
-            return false;
-        }
-        var failure = lastFailure;
-        if (failure == null || failure == before) return true;
-        release();
-        throw new UnavailableException(String.valueOf(failure.getMessage()), failure);
+    @Nullable
+    UnavailableException lastFailure() {
+        return lastFailure;
     }
 
     void failed(Exception failure) {
@@ -103,7 +91,27 @@ public final class ConnectionLimiter {
                 && !Thread.currentThread().isInterrupted()) lastFailure = outage;
     }
 
-    void release() {
-        permits.release();
+    /** Blames the queues with slow handlers, if another queue gets no connection at all. */
+    void look() {
+        var waiting = shares.stream()
+                .filter(PoolShare::isShutOut)
+                .map(PoolShare::queue)
+                .toList();
+        if (!waiting.isEmpty()) shares.forEach(each -> each.blameIfSlow(waiting));
+    }
+
+    /** Returns the queues whose handlers have lately kept another queue from the pool. */
+    public List<Blame> blamed() {
+        look();
+        return shares.stream().flatMap(each -> each.blame().stream()).toList();
+    }
+
+    /** @param waiting the queues that got no connection */
+    public record Blame(String queue, int connections, List<String> waiting) {
+
+        public String reason() {
+            return "its handlers hold " + connections + " of the pool's connections for long, and " + waiting.getFirst()
+                    + (waiting.size() > 1 ? " and " + (waiting.size() - 1) + " more get none" : " gets none");
+        }
     }
 }

@@ -31,6 +31,7 @@ final class InstanceFindings {
             case HANDLERS_STUCK ->
                 Sentences.count(trouble.count(), "handler") + " of " + trouble.name() + " did not return.";
             case QUEUE_SHARED -> "The queue " + trouble.name() + " " + trouble.reason() + ".";
+            case POOL_HELD -> "The queue " + trouble.name() + " holds others up: " + trouble.reason() + ".";
             case TICK_FAILS -> "The recurring message " + trouble.name() + " is not published." + reason;
             case BROKER_REFUSES -> "The broker refuses " + trouble.name() + "." + reason;
             case BROKER_BLOCKED -> "The broker takes no messages." + reason;
@@ -61,6 +62,12 @@ final class InstanceFindings {
                         "its circuit breaker is " + trouble.reason() + ", so its messages wait",
                         "Fix the service that its handlers call. The circuit breaker then closes by itself.");
             case QUEUE_SHARED -> new Words(true, trouble.reason(), SharedQueues.remedy(trouble.name()));
+            case POOL_HELD ->
+                new Words(
+                        true,
+                        trouble.reason(),
+                        "Enlarge the pool, lower this queue's concurrency, or make the slow calls before the first SQL"
+                                + " statement.");
             case HANDLERS_STUCK ->
                 new Words(
                         false,

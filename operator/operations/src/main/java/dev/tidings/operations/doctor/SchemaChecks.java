@@ -71,6 +71,7 @@ final class SchemaChecks {
                     CIRCUIT_BREAKER_OPEN,
                     QUEUE_SHARED,
                     HANDLERS_STUCK,
+                    POOL_HELD,
                     TICK_FAILS,
                     QUEUE_MOVING,
                     QUEUE_RENAMED,

@@ -8,6 +8,8 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.ports.KnownTopology;
 import dev.tidings.internal.ports.LocalDelivery;
+import dev.tidings.internal.ports.PrefetchWindow;
+import dev.tidings.internal.ports.Prefetches;
 import dev.tidings.internal.ports.QueueAdmin;
 import dev.tidings.internal.ports.QueueReaders;
 import dev.tidings.internal.ports.ReaderTags;
@@ -46,6 +48,7 @@ public final class BrokerClient implements Broker {
     private final Database database;
     private final BrokerStatements statements;
     private final BrokerState state = new BrokerState();
+    private final Prefetches prefetches = new Prefetches();
     private final BrokerReader reader;
     private final BrokerWriter writer;
     private final List<BackgroundTask> tasks;
@@ -88,14 +91,16 @@ public final class BrokerClient implements Broker {
 
     @Override
     public Consumption consume(String queue, int prefetch, Consumer<Delivery> receiver) {
-        return reader.add(new BrokerConsumption(queue, prefetch, receiver, null, reader.task()::wake));
+        return reader.add(new BrokerConsumption(
+                queue, prefetches.windowOf(queue, prefetch), receiver, null, reader.task()::wake));
     }
 
     @Override
     public Consumption consumeTemporary(
             String name, Set<Topology.Binding> bindings, int prefetch, TemporaryConsumer consumer) {
         var temporary = new BrokerConsumption.Temporary(Set.copyOf(bindings), consumer);
-        return reader.add(new BrokerConsumption(name, prefetch, consumer::delivered, temporary, reader.task()::wake));
+        return reader.add(new BrokerConsumption(
+                name, PrefetchWindow.fixed(prefetch), consumer::delivered, temporary, reader.task()::wake));
     }
 
     @Override
@@ -144,6 +149,7 @@ public final class BrokerClient implements Broker {
         if (port == KnownTopology.class) return port.cast(reader.topology().known());
         if (port == Routing.class) return port.cast(new OneDatabase());
         if (port == LocalDelivery.class) return port.cast(writer);
+        if (port == Prefetches.class) return port.cast(prefetches);
         if (port == ReaderTags.class) return port.cast(reader.tags());
         if (port == QueueReaders.class) return port.cast(new PostgresQueueReaders(database, statements, this));
         return port == QueueAdmin.class

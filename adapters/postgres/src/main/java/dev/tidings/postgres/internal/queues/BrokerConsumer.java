@@ -1,5 +1,6 @@
 package dev.tidings.postgres.internal.queues;
 
+import dev.tidings.internal.ports.PrefetchWindow;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.spi.Delivery;
@@ -47,6 +48,7 @@ final class BrokerConsumer {
     record Claim(BrokerConsumer consumer, long id, boolean isRedelivered) {}
 
     private final BrokerConsumption consumption;
+    private final PrefetchWindow window;
     private final Request request;
     private final long queue;
     private final Runnable changed;
@@ -68,6 +70,7 @@ final class BrokerConsumer {
 
     BrokerConsumer(BrokerConsumption consumption, Request request, long queue, Runnable changed) {
         this.consumption = consumption;
+        this.window = consumption.window();
         this.request = request;
         this.queue = queue;
         this.changed = changed;
@@ -101,6 +104,10 @@ final class BrokerConsumer {
         return request.isExclusive();
     }
 
+    boolean mayProveTurn() {
+        return isExclusive() && request.session().provesTurns();
+    }
+
     boolean isOpen() {
         return !hasEnded && !consumption.isGivenBack() && hasSession();
     }
@@ -119,7 +126,7 @@ final class BrokerConsumer {
 
     /** Other work can wait a moment, so that more of it shares a statement. */
     synchronized boolean hasUrgentWork() {
-        return 2 * wanted() >= Math.min(consumption.prefetch(), LARGEST_TAKE);
+        return 2 * wanted() >= Math.min(window.size(), LARGEST_TAKE);
     }
 
     /** Returns whether only the row is left to delete. */
@@ -129,7 +136,7 @@ final class BrokerConsumer {
 
     private int wanted() {
         return expectsMessages && !isLent && !consumption.isClosed() && !hasEnded
-                ? Math.min(consumption.prefetch() - unsettled, LARGEST_TAKE)
+                ? Math.clamp(window.size() - unsettled, 0, LARGEST_TAKE)
                 : 0;
     }
 
@@ -202,7 +209,7 @@ final class BrokerConsumer {
     /** Returns the room for deliveries, and keeps the reader from taking until {@link #endLoan}. 0 if rows may wait. */
     synchronized int borrow() {
         // Half of the prefetch waits for a thread, which another instance may have.
-        int most = isShared && !isExclusive() ? Math.ceilDiv(consumption.prefetch(), 2) : consumption.prefetch();
+        int most = isShared && !isExclusive() ? Math.ceilDiv(window.wide(), 2) : window.size();
         int room = expectsMessages || isTaking ? 0 : Math.max(0, most - unsettled);
         isLent = room > 0;
         return room;
@@ -254,6 +261,7 @@ final class BrokerConsumer {
     synchronized void settleWithoutRow() {
         unsettledFromMemory--;
         unsettled--;
+        window.ended();
         if (expectsMessages || isFinished()) changed.run();
     }
 
@@ -264,6 +272,7 @@ final class BrokerConsumer {
         if (acks.isEmpty()) firstAckAt = System.nanoTime();
         (isDone ? acks : requeues).add(id);
         unsettled--;
+        if (isDone) window.ended();
         if (!hasUnsettledRows()) notifyAll();
         if (!isDone) expectsMessages = true;
         if (!hadWork || wasUrgent != hasUrgentWork()) changed.run();

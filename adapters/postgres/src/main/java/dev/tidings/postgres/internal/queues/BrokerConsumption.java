@@ -2,6 +2,7 @@ package dev.tidings.postgres.internal.queues;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.internal.ports.PrefetchWindow;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Delivery;
 import dev.tidings.spi.TemporaryConsumer;
@@ -18,7 +19,7 @@ final class BrokerConsumption implements Broker.Consumption {
     record Temporary(Set<Topology.Binding> bindings, TemporaryConsumer owner) {}
 
     private final String name;
-    private final int prefetch;
+    private final PrefetchWindow window;
     private final Consumer<Delivery> receiver;
     private final @Nullable Temporary temporary;
     private final Runnable changed;
@@ -28,11 +29,15 @@ final class BrokerConsumption implements Broker.Consumption {
     private volatile boolean maySubscribe = true;
 
     BrokerConsumption(
-            String name, int prefetch, Consumer<Delivery> receiver, @Nullable Temporary temporary, Runnable changed) {
-        if (prefetch < 1 || prefetch > 65_535)
-            throw new IllegalArgumentException("prefetch must be 1 to 65535: " + prefetch);
+            String name,
+            PrefetchWindow window,
+            Consumer<Delivery> receiver,
+            @Nullable Temporary temporary,
+            Runnable changed) {
+        if (window.wide() < 1 || window.wide() > 65_535)
+            throw new IllegalArgumentException("prefetch must be 1 to 65535: " + window.wide());
         this.name = name;
-        this.prefetch = prefetch;
+        this.window = window;
         this.receiver = receiver;
         this.temporary = temporary;
         this.changed = changed;
@@ -42,8 +47,8 @@ final class BrokerConsumption implements Broker.Consumption {
         return name;
     }
 
-    int prefetch() {
-        return prefetch;
+    PrefetchWindow window() {
+        return window;
     }
 
     Consumer<Delivery> receiver() {

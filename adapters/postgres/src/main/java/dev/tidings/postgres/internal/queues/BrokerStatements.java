@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -122,18 +123,22 @@ record BrokerStatements(Schema schema) {
     List<Routed> publish(Connection connection, BrokerSession session, List<Publish> batch, Collection<Part> own)
             throws SQLException {
         var arguments = withMessages(batch, session.id());
+        var sql = "select *, numbers, null::bigint from {schema}.publish(?, ?, ?, ?, ?)";
         if (!own.isEmpty()) {
-            arguments.add(
-                    own.stream().mapToLong(each -> each.consumer().queue()).toArray());
-            arguments.add(texts(own, each -> each.consumer().id().toString()));
+            var queues = own.stream().mapToLong(each -> each.consumer().queue()).toArray();
+            var consumers = texts(own, each -> each.consumer().id().toString());
+            boolean proves = own.stream().anyMatch(each -> !each.offered().isEmpty());
+            Collections.addAll(arguments, queues, consumers);
+            if (proves) Collections.addAll(arguments, session.id(), queues, consumers);
             arguments.add(texts(own, each -> arrayOf(each.handed())));
+            if (proves) arguments.add(texts(own, each -> arrayOf(each.offered())));
             arguments.add(own.stream().mapToInt(Part::room).toArray());
+            sql = "select * from {schema}.publish_and_take(?, ?, ?, ?, ?, ?, ?::uuid[], "
+                    + (proves ? "{schema}.in_turn(?, ?, ?::uuid[], ?, ?)" : "?") + ", ?)";
         }
         return query(
                 connection,
-                own.isEmpty()
-                        ? "select *, numbers, null::bigint from {schema}.publish(?, ?, ?, ?, ?)"
-                        : "select * from {schema}.publish_and_take(?, ?, ?, ?, ?, ?, ?::uuid[], ?, ?)",
+                sql,
                 row -> new Routed(
                         row.getObject(1, Long.class),
                         List.of((Integer[]) row.getArray(2).getArray()),

@@ -26,10 +26,13 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
         select 'yes' from pg_proc p join pg_namespace n on n.oid = p.pronamespace
          where n.nspname = ? and p.proname = 'broker_version'""";
 
-    /** Selects whether the user may call the functions of the second version, if they exist. */
-    private static final String IS_CURRENT = """
-        select bool_and(has_function_privilege(oid, 'execute'))::text from pg_proc
-         where pronamespace = '{schema}'::regnamespace and proname in ('publish_and_take', 'keep_handed') having count(*) > 0""";
+    private static final int LATEST = 3;
+
+    /** Selects the versions after the first that the schema has, and whether the user may call their functions. */
+    private static final String VERSIONS = """
+        select case proname when 'in_turn' then 3 else 2 end || ' ' || bool_and(has_function_privilege(oid, 'execute')) from pg_proc
+         where pronamespace = '{schema}'::regnamespace and proname in ('publish_and_take', 'keep_handed', 'in_turn')
+         group by case proname when 'in_turn' then 3 else 2 end""";
 
     private static final String ROLE_WITHOUT_RIGHTS = """
         select quote_ident(current_user) from pg_class c join pg_namespace n on n.oid = c.relnamespace,
@@ -54,9 +57,9 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
         return schema.in(CREATE_SCHEMA + read("V1__queues.sql")) + "\n" + updateScript(schema);
     }
 
-    /** Returns the SQL for a schema of the first version. */
+    /** Returns the SQL for a schema of any earlier version. */
     public static String updateScript(Schema schema) {
-        return schema.in(read("V2__own_consumers.sql"));
+        return schema.in(read("V2__own_consumers.sql") + "\n" + read("V3__in_turn.sql"));
     }
 
     private static String read(String name) {
@@ -86,34 +89,40 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
                         .getFirst() + ", schema " + schema.name();
     }
 
-    /** Adds the functions of the second version if it may. Returns whether they can be used. They only save time. */
-    boolean update(Connection connection) throws SQLException {
-        var usable = database.callOn(connection, this::usableFunctions);
+    /** Adds the functions of later versions if it may. Returns the version that can be used. They only save time. */
+    int update(Connection connection) throws SQLException {
+        var versions = database.callOn(connection, this::versions);
         try {
-            if (usable.isEmpty() && migrates) usable = database.transact(this::updateOnce);
+            if (isOld(versions) && migrates) versions = database.transact(this::updateOnce);
         } catch (SQLException e) {
             if (BrokerState.isOutage(e)) throw e;
             log.info("cannot update the queues: {}", BrokerState.reasonOf(e));
         }
-        if (usable.contains("true")) return true;
-        var remedy = usable.isEmpty()
-                ? "run the output of: ./tidings schema --broker --schema {schema} --after 1"
+        int usable = 1;
+        while (versions.contains((usable + 1) + " true")) usable++;
+        if (usable == LATEST) return usable;
+        var remedy = isOld(versions)
+                ? "run the output of: ./tidings schema --broker --schema {schema} --after " + (versions.size() + 1)
                 : "grant this user execute on all functions in schema {schema}";
-        log.warn(
-                "messages to this instance's own queues take a slower way. Before the next start, let the queues' owner {}",
-                schema.in(remedy));
-        return false;
+        var advice = "take a slower way. Before the next start, let the queues' owner " + schema.in(remedy);
+        if (usable == 1) log.warn("messages to this instance's own queues {}", advice);
+        else log.info("messages to this instance's own ordered queues {}", advice);
+        return usable;
     }
 
-    private List<String> usableFunctions(Connection connection) throws SQLException {
-        return SqlTexts.strings(connection, schema.in(IS_CURRENT));
+    private static boolean isOld(List<String> versions) {
+        return versions.size() + 1 < LATEST;
+    }
+
+    private List<String> versions(Connection connection) throws SQLException {
+        return SqlTexts.strings(connection, schema.in(VERSIONS));
     }
 
     private List<String> updateOnce(Connection connection) throws SQLException {
         try (var statement = connection.createStatement()) {
             statement.execute(schema.in(TAKE_TURN));
-            if (usableFunctions(connection).isEmpty()) statement.execute(updateScript(schema));
-            return usableFunctions(connection);
+            if (isOld(versions(connection))) statement.execute(updateScript(schema));
+            return versions(connection);
         }
     }
 

@@ -19,12 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The shorter ways from the publishes of a client to its own consumers (ADR 43). An unordered consumer gets a first copy
- * before anything is written. Otherwise the statement that writes a row also takes it. Neither way overtakes a message that
- * this client has published or expects. Guarded by the writer's lock.
+ * before anything is written, and an ordered one when a statement has proved its turn. Otherwise the statement that writes
+ * a row also takes it. No way overtakes a message that this client has published or expects. Guarded by the writer's lock.
  */
 final class OwnConsumers {
 
@@ -49,8 +50,12 @@ final class OwnConsumers {
         private boolean hasOtherQueues = true;
     }
 
-    /** A consumer's part of one statement. */
-    record Part(BrokerConsumer consumer, List<Integer> handed, int room) {}
+    /**
+     * A consumer's part of one statement.
+     *
+     * @param offered those that it will get from memory, if the statement proves its turn
+     */
+    record Part(BrokerConsumer consumer, List<Integer> handed, List<Integer> offered, int room) {}
 
     OwnConsumers(Database database, BrokerStatements statements, BrokerReader reader) {
         this.database = database;
@@ -72,19 +77,24 @@ final class OwnConsumers {
     }
 
     private boolean hand(Publish publish, BrokerConsumer consumer) {
-        boolean suits = publish.isFirstCopy() && !consumer.isExclusive();
+        boolean suits = publish.isFirstCopy() && (!consumer.isExclusive() || consumer.mayProveTurn());
         consumer.awaitRows(suits); // also for the take with the publish
-        if (!suits || consumer.borrow() == 0) return false;
+        if (!suits || consumer.isExclusive() || consumer.borrow() == 0) return false;
         try {
             if (consumer.hasUnsettledRows()) return false;
-            var delivery = new HandedDelivery(consumer, publish);
-            publish.handed().add(delivery);
-            inMemory.add(delivery);
-            consumer.hand(delivery);
+            fromMemory(publish, consumer);
             return true;
         } finally {
             consumer.endLoan();
         }
+    }
+
+    /** Call it during a loan. */
+    private void fromMemory(Publish publish, BrokerConsumer consumer) {
+        var delivery = new HandedDelivery(consumer, publish);
+        publish.handed().add(delivery);
+        inMemory.add(delivery);
+        consumer.hand(delivery);
     }
 
     private @Nullable BrokerConsumer consumerOf(String queue) {
@@ -114,11 +124,16 @@ final class OwnConsumers {
         try {
             var all = database.callOn(connection, open -> statements.publish(open, session, batch, parts.values()));
             for (var routed : all) {
+                var part = parts.get(routed.queue());
+                if (part != null
+                        && !part.offered().isEmpty()
+                        && routed.written().isEmpty())
+                    for (int number : routed.numbers()) fromMemory(batch.get(number - 1), part.consumer());
                 if (routed.firstTaken() == null) continue;
                 var taken = routed.written().stream()
                         .map(number -> batch.get(number - 1))
                         .toList();
-                requireNonNull(parts.get(routed.queue())).consumer().deliver(routed.firstTaken(), taken);
+                requireNonNull(part).consumer().deliver(routed.firstTaken(), taken);
             }
             if (!session.equals(learntIn)) routes.clear();
             learntIn = session;
@@ -158,15 +173,28 @@ final class OwnConsumers {
         var parts = new LinkedHashMap<Long, Part>();
         for (var queue : gettingRows) {
             var consumer = consumerOf(queue);
-            if (consumer != null) parts.put(consumer.queue(), new Part(consumer, new ArrayList<>(), consumer.borrow()));
+            if (consumer == null) continue;
+            int room = consumer.borrow();
+            parts.put(consumer.queue(), new Part(consumer, new ArrayList<>(), offered(batch, consumer, room), room));
         }
         gettingRows.clear();
         for (int i = 0; i < batch.size(); i++)
             for (var each : batch.get(i).handed())
-                parts.computeIfAbsent(each.consumer().queue(), any -> new Part(each.consumer(), new ArrayList<>(), 0))
+                parts.computeIfAbsent(
+                                each.consumer().queue(),
+                                any -> new Part(each.consumer(), new ArrayList<>(), List.of(), 0))
                         .handed()
                         .add(i + 1);
         return parts;
+    }
+
+    /** Offers all or none: only the statement knows which are for this queue, and none may overtake one that gets a row. */
+    private static List<Integer> offered(List<Publish> batch, BrokerConsumer consumer, int room) {
+        boolean suits = consumer.mayProveTurn()
+                && batch.size() <= room
+                && !consumer.hasUnsettledRows()
+                && batch.stream().allMatch(Publish::isFirstCopy);
+        return suits ? IntStream.rangeClosed(1, batch.size()).boxed().toList() : List.of();
     }
 
     /** Returns the nanoseconds until a delivery needs a row; the maximum if none is in memory. */

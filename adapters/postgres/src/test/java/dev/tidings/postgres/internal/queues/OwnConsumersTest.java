@@ -200,6 +200,79 @@ class OwnConsumersTest {
         await().untilAsserted(() -> assertThat(received()).containsExactly("unannounced", "a"));
     }
 
+    /** A delivery that is acknowledged too late gets a row, with a negative id. */
+    @Test
+    void an_ordered_queue_whose_turn_is_proved_gets_a_first_copy_from_memory() {
+        var broker = started(names.topology().orderedQueue(names.queue()));
+        consume(broker, 9);
+
+        await().until(() -> {
+            var marks = select("select max(id) from {schema}.mark");
+            var text = UUID.randomUUID().toString();
+            var verdict = publish(broker, Copy.FIRST, text);
+            await().until(() -> received().contains(text));
+            deliveries.getLast().ack();
+            assertThat(verdict.join()).isEqualTo(CONFIRMED);
+            return select("select max(id) from {schema}.mark").equals(marks);
+        });
+    }
+
+    @Test
+    void the_next_turn_begins_with_an_unsettled_delivery_from_memory() {
+        var broker = started(names.topology().orderedQueue(names.queue()));
+        var consumption = consume(broker, 9);
+        var verdicts = List.of(publish(broker, Copy.FIRST, "a"), publish(broker, Copy.REPEATED, "b"));
+        verdicts.forEach(CompletableFuture::join);
+        publish(broker, Copy.FIRST, "c").join();
+        await().until(() -> received().size() == 3);
+
+        consumption.giveBack();
+        started(names.topology()).consume(names.queue(), 9, this::receive);
+
+        await().untilAsserted(() -> assertThat(received()).containsExactly("a", "b", "c", "a", "b", "c"));
+        assertThat(deliveries.subList(3, 6)).allMatch(Delivery::redelivered);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "delete from {schema}.session",
+                "insert into {schema}.consumer select queue, gen_random_uuid(), session, 0, true, false from {schema}.consumer",
+                "insert into {schema}.returned select queue, 0 from {schema}.consumer",
+                "update {schema}.mark set id = id + 1 where not is_taken"
+            })
+    void no_turn_is_proved_while_anything_may_come_first(String change) throws SQLException {
+        consume(started(names.topology().orderedQueue(names.queue())), 9);
+        var proof = "select ({schema}.in_turn(session, array[queue], array[id], '{\"{}\"}', '{\"{1}\"}'))[1]"
+                + " from {schema}.consumer where turn = 1";
+        assertThat(select(proof)).containsExactly("{1}");
+
+        try (var connection = pool.getConnection();
+                var statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute(change.replace("{schema}", schema));
+            assertThat(SqlTexts.strings(connection, proof.replace("{schema}", schema)))
+                    .containsExactly("{}");
+            connection.rollback();
+        }
+    }
+
+    @Test
+    void an_ordered_queue_in_a_schema_of_the_second_version_gets_rows_until_a_client_may_update_it()
+            throws SQLException {
+        execute(PostgresBroker.script(schema) + "drop function {schema}.in_turn");
+        var broker = started(
+                PostgresBroker.builder(pool).migrate(false), names.topology().orderedQueue(names.queue()));
+        consume(broker, 9);
+
+        assertThat(publish(broker, Copy.FIRST, "a").join()).isEqualTo(CONFIRMED);
+        assertThat(select("select id > 0 from {schema}.message where body = 'a'"))
+                .containsExactly("t");
+
+        started(names.topology());
+        assertThat(select("select '{schema}.in_turn'::regproc")).hasSize(1);
+    }
+
     @Test
     void a_consumer_whose_turn_has_not_come_gets_nothing() {
         consume(started(names.topology().orderedQueue(names.queue())), 9);
@@ -254,7 +327,7 @@ class OwnConsumersTest {
         assertThat(select("select {schema}.broker_version()")).containsExactly("1");
 
         started(names.topology());
-        assertThat(select("select {schema}.broker_version()")).containsExactly("2");
+        assertThat(select("select {schema}.broker_version()")).containsExactly("3");
         execute(BrokerTables.updateScript(new Schema(schema))); // an administrator may come second
     }
 

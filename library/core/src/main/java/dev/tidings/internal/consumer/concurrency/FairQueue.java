@@ -61,7 +61,12 @@ public final class FairQueue<T> {
     /** Returns at least 1. The limit may rise with time, so callers look again when an item ends. */
     private int mostReturned() {
         boolean alone = nanoTime.getAsLong() - lastFresh >= QUIET_NANOS;
-        return Math.max(1, alone ? places - Math.ceilDiv(places, 4) : places / 4);
+        return alone ? placesOfReturned(places) : Math.max(1, places / 4);
+    }
+
+    /** Returns how many of these places returned items may use at most. */
+    public static int placesOfReturned(int places) {
+        return Math.max(1, places - Math.ceilDiv(places, 4));
     }
 
     /** Takes the next item, or returns null. The caller reports its end with {@link #ended}. */

@@ -8,7 +8,9 @@ import dev.tidings.internal.background.BackgroundTask;
 import dev.tidings.internal.background.DueWatch;
 import dev.tidings.internal.background.FailurePauses;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
+import dev.tidings.internal.consumer.concurrency.FairQueue;
 import dev.tidings.internal.consumer.concurrency.Gates;
+import dev.tidings.internal.ports.PrefetchWindow;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.store.Claimed;
@@ -19,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the messages of one queue back from the store when they are due. It claims up to twice the concurrency, or
- * fewer if they are large, and renews the claims until the messages have ended. It polls the store, except while the
+ * Brings the messages of one queue back from the store when they are due. It claims as many as can run, or up to
+ * twice the concurrency while they end quickly; fewer if they are large. It renews the claims until the messages have ended. It polls the store, except while the
  * {@link DueWatch} reports that nothing is due. Thread-safe.
  */
 public final class ReturnReader {
@@ -59,7 +62,7 @@ public final class ReturnReader {
     private final String queue;
     private final List<String> types;
     private final Returns returns;
-    private final int most;
+    private final PrefetchWindow window;
     private final MessageReader messages;
 
     private final Gates gates;
@@ -67,6 +70,7 @@ public final class ReturnReader {
 
     private final Environment environment;
     private final Map<Long, Claimed> held = new ConcurrentHashMap<>();
+    private final Set<Long> ofDeliveries = ConcurrentHashMap.newKeySet(); // held, but in the place of a fresh message
     private final BackgroundTask task;
     private volatile boolean mayHaveMore;
     private volatile boolean lacksProbe;
@@ -83,7 +87,10 @@ public final class ReturnReader {
         this.queue = subscription.queue();
         this.types = messages.typeNames();
         this.returns = returns;
-        this.most = 2 * subscription.concurrency();
+        this.window = new PrefetchWindow(
+                FairQueue.placesOfReturned(subscription.concurrency()),
+                2 * subscription.concurrency(),
+                environment::nanoTime);
         this.messages = messages;
 
         this.gates = gates;
@@ -148,6 +155,11 @@ public final class ReturnReader {
 
     /** Takes over a claim that this instance made. */
     InboundMessage adopt(Claimed claim) {
+        ofDeliveries.add(claim.id());
+        return hold(claim);
+    }
+
+    private InboundMessage hold(Claimed claim) {
         var message = new InboundMessage.FromStore(claim, this, messages);
         giveTurnBack(held.put(claim.id(), claim));
         return message;
@@ -155,7 +167,17 @@ public final class ReturnReader {
 
     void ended(Claimed claim) {
         forget(claim);
-        if (claim.message().blocks() || (mayHaveMore && held.size() <= most / 2)) wake();
+        window.ended();
+        if (claim.message().blocks() || (mayHaveMore && isWorthAClaim())) wake();
+    }
+
+    /** Quick handlers get their messages in batches. */
+    private boolean isWorthAClaim() {
+        return room() >= (window.size() == window.narrow() ? 1 : window.wide() / 2);
+    }
+
+    private int room() {
+        return Math.min(window.wide() - held.size(), window.size() - (held.size() - ofDeliveries.size()));
     }
 
     /**
@@ -163,7 +185,9 @@ public final class ReturnReader {
      * message comes back as a suspect when its lease ends.
      */
     void forget(Claimed claim) {
-        if (held.remove(claim.id(), claim)) giveTurnBack(claim);
+        if (!held.remove(claim.id(), claim)) return;
+        ofDeliveries.remove(claim.id());
+        giveTurnBack(claim);
     }
 
     private void giveTurnBack(@Nullable Claimed gone) {
@@ -256,12 +280,12 @@ public final class ReturnReader {
             return LONGEST_SLEEP;
         }
         retryAfterOutage();
-        int free = gate.state() == State.CLOSED ? most - held.size() : probes();
-        if (free == 0) return LONGEST_SLEEP; // a claim counts as an attempt
-        if (gate.state() == State.CLOSED && (free < most / 2 || holdsTooMuch())) {
+        int free = gate.state() == State.CLOSED ? room() : probes();
+        if (gate.state() == State.CLOSED && (!isWorthAClaim() || holdsTooMuch())) {
             mayHaveMore = true;
             return LONGEST_SLEEP;
         }
+        if (free <= 0) return LONGEST_SLEEP; // a claim counts as an attempt
         if (!expectsWork.getAndSet(false) && isQuiet() && gate.state() == State.CLOSED) return LONGEST_SLEEP;
         var due = claim(free, receiver);
         lacksProbe = due.claims().isEmpty() && gate.state() == State.HALF_OPEN;
@@ -271,7 +295,7 @@ public final class ReturnReader {
 
     /** A quarter of the concurrency is always allowed, so that one large message does not hold up all others. */
     private boolean holdsTooMuch() {
-        if (held.size() < Math.max(2, most / 8)) return false;
+        if (held.size() < Math.max(2, window.wide() / 8)) return false;
         long bytes = 0;
         for (var claim : held.values()) bytes += claim.message().incoming().body().length;
         return bytes >= MOST_BYTES;
@@ -283,7 +307,8 @@ public final class ReturnReader {
             var due = returns.claim(queue, limit, hasTurn ? 1 : 0, LEASE);
             mayHaveMore = due.claims().size() >= limit;
             for (var claim : due.claims()) {
-                var message = adopt(claim);
+                ofDeliveries.remove(claim.id());
+                var message = hold(claim);
                 if (claim.suspectedPoison()) hasTurn = false; // the claim has the turn now
                 handOver(message, receiver);
             }

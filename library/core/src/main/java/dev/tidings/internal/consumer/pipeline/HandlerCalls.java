@@ -8,6 +8,7 @@ import dev.tidings.internal.monitoring.HandlerWatch;
 import dev.tidings.internal.transaction.ConnectionLease;
 import dev.tidings.internal.transaction.ConnectionLimiter;
 import dev.tidings.internal.transaction.Deadline;
+import dev.tidings.internal.transaction.PoolShare;
 import dev.tidings.internal.transaction.TransactionSettings;
 import dev.tidings.internal.transaction.UnitOfWork;
 import dev.tidings.spi.Environment;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls the handlers of one queue under watch. Thread-safe.
  *
- * <p>Each call has a {@link FreshThread}, which is virtual unless the handler has a timeout. With a timeout, the caller
+ * <p>Each call has a {@link FreshThread}, which is virtual unless the handler asks otherwise, or has a timeout. With a timeout, the caller
  * can leave the thread behind, and an endless loop must not occupy a carrier of virtual threads.
  */
 public final class HandlerCalls {
@@ -36,8 +37,9 @@ public final class HandlerCalls {
     private final @Nullable Duration timeout;
     private final @Nullable Duration stuckAfter;
     private final Environment environment;
-    private final ConnectionLimiter limiter;
+    private final PoolShare share;
     private final boolean isOnce;
+    private final boolean isVirtual;
     private final AtomicInteger overdue = new AtomicInteger();
 
     /** @param timeout null for none */
@@ -53,24 +55,27 @@ public final class HandlerCalls {
         this.timeout = timeout;
         this.stuckAfter = timeout;
         this.isOnce = true;
-        this.limiter = new ConnectionLimiter(0, 0, environment);
+        this.isVirtual = true;
+        this.share = new ConnectionLimiter(0, 0, environment).shareOf(queue);
         this.environment = environment;
     }
 
-    private HandlerCalls(HandlerCalls calls, @Nullable Duration stuckAfter, ConnectionLimiter limiter, boolean isOnce) {
+    private HandlerCalls(
+            HandlerCalls calls, @Nullable Duration stuckAfter, PoolShare share, boolean isOnce, boolean isVirtual) {
         this.isOnce = isOnce;
+        this.isVirtual = isVirtual;
         this.queue = calls.queue;
         this.unitOfWork = calls.unitOfWork;
         this.watch = calls.watch;
         this.timeout = calls.timeout;
         this.stuckAfter = stuckAfter;
-        this.limiter = limiter;
+        this.share = share;
         this.environment = calls.environment;
     }
 
     /** Returns calls whose handlers count as stuck after the usual time. For a timeout that nobody has chosen. */
     public HandlerCalls reportingBeforeTimeout() {
-        return new HandlerCalls(this, null, limiter, isOnce);
+        return new HandlerCalls(this, null, share, isOnce, isVirtual);
     }
 
     /**
@@ -79,7 +84,11 @@ public final class HandlerCalls {
      * @param isOnce false if the application accepts that a message takes effect twice
      */
     public HandlerCalls limitedBy(ConnectionLimiter shared, boolean isOnce) {
-        return new HandlerCalls(this, stuckAfter, shared, isOnce);
+        return new HandlerCalls(this, stuckAfter, shared.shareOf(queue), isOnce, isVirtual);
+    }
+
+    public HandlerCalls onPlatformThreads() {
+        return new HandlerCalls(this, stuckAfter, share, isOnce, false);
     }
 
     public Interception interception() {
@@ -125,8 +134,10 @@ public final class HandlerCalls {
         }
 
         R withoutTimeout() throws Exception {
-            var builder = Thread.ofVirtual().name(Thread.currentThread().getName());
-            try (var handler = start(builder::start, null)) {
+            var name = Thread.currentThread().getName();
+            Function<Runnable, Thread> threads =
+                    isVirtual ? Thread.ofVirtual().name(name)::start : body -> environment.start(name, body);
+            try (var handler = start(threads, null)) {
                 return handler.result();
             }
         }
@@ -151,7 +162,7 @@ public final class HandlerCalls {
         private R work(@Nullable Deadline deadline) throws Exception {
             try (var watched = watch.begin(queue, subject, deadline == null ? null : stuckAfter)) {
                 var lease = new ConnectionLease(
-                        limiter, deadline, settings.isolation(), watched::hasConnection, () -> isCancelled);
+                        share, deadline, settings.isolation(), watched::hasConnection, () -> isCancelled);
                 var begun = new HandlerCall(unitOfWork.under(lease), watched, deadline, lease);
                 call = begun;
                 try (lease) {

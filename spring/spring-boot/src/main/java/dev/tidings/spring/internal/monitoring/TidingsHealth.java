@@ -103,6 +103,7 @@ public final class TidingsHealth {
                     QUEUE_PAUSED,
                     QUEUE_UNCONSUMED,
                     QUEUE_SHARED,
+                    POOL_HELD,
                     RISKY_SETUP,
                     SNAPSHOT_OLD,
                     REPLICAS_FEW,

@@ -140,6 +140,15 @@ public record SubscriptionSettings(Map<String, String> values, boolean isSlice) 
                         key, "is '" + value + "'", "Set it to a duration such as 30s, up to 1d.");
             }
         },
+        PLATFORM_THREADS("platform-threads") {
+            @Override
+            Subscription apply(Subscription subscription, String key, String value) {
+                if (bool(key, value)) return subscription.platformThreads();
+                if (!QueueSubscription.from(subscription).isOnPlatformThreads()) return subscription;
+                throw new InvalidPropertyException(
+                        key, "is false, but the subscription says platformThreads()", "Remove one of the two.");
+            }
+        },
         TYPE_FROM("type-from") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {

@@ -1,0 +1,103 @@
+package dev.tidings.e2e.load;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.EventClass;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
+import dev.tidings.Transaction;
+import dev.tidings.e2e.change.Transport;
+import dev.tidings.embedded.EmbeddedDatabase;
+import dev.tidings.fixtures.SharedPrograms;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.postgres.PostgresStore;
+import dev.tidings.spi.Broker;
+import dev.tidings.testkit.Patience;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** A service that renders videos slowly, and sends mails quickly. Each instance has its own pool. */
+final class Studio implements AfterEachCallback {
+
+    /** HikariCP's default. */
+    static final int USUAL_POOL = 10;
+
+    private static @Nullable EmbeddedDatabase database;
+
+    final String name = "studio_" + UUID.randomUUID().toString().substring(0, 8);
+    final String videos = name + ".videos";
+    final String mails = name + ".mails";
+
+    private final Transport transport;
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    public record Uploaded(int number) {}
+
+    public record Signed(int number) {}
+
+    /** An instance, with its client of the broker. */
+    record Instance(Tidings tidings, Broker broker) {}
+
+    Studio(Transport transport) {
+        this.transport = transport;
+    }
+
+    Instance start(int connections, Subscription... subscriptions) {
+        return start(connections, UnaryOperator.identity(), subscriptions);
+    }
+
+    Instance start(int connections, UnaryOperator<Broker> wrapping, Subscription... subscriptions) {
+        var pool = newPool(connections);
+        opened.push(pool);
+        var broker = wrapping.apply(transport.connect(pool, name));
+        var builder = Tidings.builder()
+                .source("urn:test:" + name)
+                .startTimeout(Patience.OF_CONTRACTS)
+                .broker(broker)
+                .store(PostgresStore.of(pool, name).migrate())
+                .format(CloudEventsJson.format())
+                .event(EventClass.of(Uploaded.class, "video.uploaded").exchange(name + ".video"))
+                .event(EventClass.of(Signed.class, "user.signed").exchange(name + ".user"));
+        List.of(subscriptions).forEach(builder::subscribe);
+        var tidings = builder.build();
+        opened.push(tidings);
+        tidings.start();
+        return new Instance(tidings, broker);
+    }
+
+    /** The server ends with the JVM. */
+    private static synchronized HikariDataSource newPool(int connections) {
+        if (database == null) {
+            database = EmbeddedDatabase.at(Path.of("target", "studio-" + UUID.randomUUID()))
+                    .programs(SharedPrograms.POSTGRESQL)
+                    .port(0)
+                    .start();
+            Runtime.getRuntime().addShutdownHook(new Thread(database::close));
+        }
+        var config = new HikariConfig();
+        config.setJdbcUrl(database.jdbcUrl());
+        config.setUsername(database.user());
+        config.setPassword(database.password());
+        config.setMaximumPoolSize(connections);
+        return new HikariDataSource(config);
+    }
+
+    static void readRow(Transaction tx) throws SQLException {
+        try (var statement = tx.connection().createStatement()) {
+            statement.execute("select 1");
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        for (var each : opened) each.close();
+    }
+}

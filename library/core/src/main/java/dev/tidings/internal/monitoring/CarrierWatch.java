@@ -1,0 +1,68 @@
+package dev.tidings.internal.monitoring;
+
+import dev.tidings.Subscription;
+import dev.tidings.internal.background.BackgroundTask;
+import dev.tidings.internal.background.SpareCarriers;
+import dev.tidings.internal.monitoring.HandlerWatch.Watched;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps handlers that compute on virtual threads from stopping all other virtual threads (ADR 50). */
+final class CarrierWatch implements BackgroundTask.Pass {
+
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
+    private static final Duration EVERY = Duration.ofMillis(100);
+    private static final Duration WITHOUT_HANDLERS = Duration.ofMillis(250);
+
+    /** Further handlers of the kind are likely, and each new shortage costs all threads two looks. */
+    private static final Duration LENT_AT_LEAST = Duration.ofMinutes(1);
+
+    private final Set<Watched> running;
+    private final SpareCarriers carriers = new SpareCarriers();
+    private final Set<String> told = new HashSet<>();
+    private List<Watched> suspects = List.of();
+    private long neededAt;
+
+    CarrierWatch(Set<Watched> running) {
+        this.running = running;
+    }
+
+    @Override
+    public Duration run() {
+        if (!running.isEmpty() && carriers.areNeeded()) lend();
+        if (carriers.areLent()
+                && System.nanoTime() - neededAt > LENT_AT_LEAST.toNanos()
+                && suspects.stream().noneMatch(running::contains)) {
+            carriers.takeBack();
+            suspects = List.of();
+        }
+        return running.isEmpty() ? WITHOUT_HANDLERS : EVERY;
+    }
+
+    private void lend() {
+        suspects = running.stream().filter(each -> each.thread().isVirtual()).toList();
+        var computing = suspects.stream()
+                .filter(each -> each.thread().getState() == Thread.State.RUNNABLE)
+                .map(Watched::queue)
+                .distinct()
+                .sorted()
+                .toList();
+        neededAt = System.nanoTime();
+        boolean isLent = carriers.lend();
+        if (!told.addAll(computing)) return;
+        var advice = "If they compute for long, give their subscription platformThreads() or platform-threads";
+        if (isLent)
+            log.info("busy handlers have held up other virtual threads for a moment, queues={}. {}", computing, advice);
+        else log.warn("busy handlers hold up all other virtual threads, queues={}. {}", computing, advice);
+    }
+
+    @Override
+    public void end(boolean interrupted) {
+        carriers.takeBack();
+    }
+}
