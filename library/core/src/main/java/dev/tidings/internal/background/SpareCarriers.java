@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpareCarriers {
 
-    /** The scheduler starts them only on demand. */
-    private static final int SPARE = 256;
+    private static final int MOST = 256;
 
     /** After a pause of the whole JVM, the first look comes before the probe's turn. */
-    private static final int LATE_LOOKS = 2;
+    private static final int LATE_LOOKS = 3;
 
     private static final int MOST_TASKS = 20_000;
     private static final String CARRIER = "jdk.internal.misc.CarrierThread";
 
     private volatile boolean probeWaits;
     private int lateLooks;
-    private @Nullable ForkJoinPool lentTo;
+    private @Nullable ForkJoinPool scheduler;
+    private int lent;
 
     /** Returns whether a virtual thread has waited for a carrier during the last calls. Call it at intervals. */
     public boolean areNeeded() {
@@ -34,18 +34,32 @@ public final class SpareCarriers {
         return false;
     }
 
-    public boolean areLent() {
-        return lentTo != null;
+    /**
+     * Raises their number in steps, because idle ones cost time too. Call it whenever they are needed.
+     *
+     * @return false if this JVM has another kind of scheduler
+     */
+    public boolean lendMore() {
+        if (scheduler == null) scheduler = findScheduler();
+        var found = scheduler;
+        if (found == null) return false;
+        lend(found, Math.clamp(lent + Math.min(3L * lent, 32), 2, MOST));
+        startCarrier(found);
+        return true;
     }
 
-    /** Returns false if this JVM has another kind of scheduler. Call it whenever they are needed. */
-    public boolean lend() {
-        var scheduler = lentTo == null ? scheduler() : lentTo;
-        if (scheduler == null) return false;
-        if (lentTo == null) add(scheduler, SPARE);
-        lentTo = scheduler;
-        startCarrier(scheduler);
-        return true;
+    public int lent() {
+        return lent;
+    }
+
+    /** Idle carriers end by themselves. */
+    public void takeBackAllBut(int kept) {
+        if (scheduler != null && kept < lent) lend(scheduler, kept);
+    }
+
+    private void lend(ForkJoinPool to, int carriers) {
+        add(to, carriers - lent);
+        lent = carriers;
     }
 
     /** The scheduler starts one only for a task that finds its queue empty, or fills it. */
@@ -56,19 +70,13 @@ public final class SpareCarriers {
             scheduler.execute(() -> {});
     }
 
-    /** Idempotent. Idle carriers end by themselves. */
-    public void takeBack() {
-        if (lentTo != null) add(lentTo, -SPARE);
-        lentTo = null;
-    }
-
     /** All instances in a JVM share the scheduler. */
     private static synchronized void add(ForkJoinPool scheduler, int carriers) {
         scheduler.setParallelism(Math.max(1, scheduler.getParallelism() + carriers));
     }
 
     /** Java 21 has no {@code VirtualThreadSchedulerMXBean}, but each carrier tells its pool. */
-    private static @Nullable ForkJoinPool scheduler() {
+    private static @Nullable ForkJoinPool findScheduler() {
         var group = Thread.currentThread().getThreadGroup();
         while (group.getParent() != null) group = group.getParent();
         var threads = new Thread[2 * group.activeCount()];

@@ -16,16 +16,14 @@ final class CarrierWatch implements BackgroundTask.Pass {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
-    private static final Duration EVERY = Duration.ofMillis(100);
+    private static final Duration EVERY = Duration.ofMillis(50);
     private static final Duration WITHOUT_HANDLERS = Duration.ofMillis(250);
-
-    /** Further handlers of the kind are likely, and each new shortage costs all threads two looks. */
-    private static final Duration LENT_AT_LEAST = Duration.ofMinutes(1);
+    private static final Duration COMPUTES_AFTER = Duration.ofMillis(100);
+    private static final Duration LENT_AT_LEAST = Duration.ofSeconds(3);
 
     private final Set<Watched> running;
     private final SpareCarriers carriers = new SpareCarriers();
     private final Set<String> told = new HashSet<>();
-    private List<Watched> suspects = List.of();
     private long neededAt;
 
     CarrierWatch(Set<Watched> running) {
@@ -35,25 +33,24 @@ final class CarrierWatch implements BackgroundTask.Pass {
     @Override
     public Duration run() {
         if (!running.isEmpty() && carriers.areNeeded()) lend();
-        if (carriers.areLent()
-                && System.nanoTime() - neededAt > LENT_AT_LEAST.toNanos()
-                && suspects.stream().noneMatch(running::contains)) {
-            carriers.takeBack();
-            suspects = List.of();
-        }
+        else if (carriers.lent() > 0 && System.nanoTime() - neededAt > LENT_AT_LEAST.toNanos())
+            carriers.takeBackAllBut(computing().size());
         return running.isEmpty() ? WITHOUT_HANDLERS : EVERY;
     }
 
-    private void lend() {
-        suspects = running.stream().filter(each -> each.thread().isVirtual()).toList();
-        var computing = suspects.stream()
-                .filter(each -> each.thread().getState() == Thread.State.RUNNABLE)
-                .map(Watched::queue)
-                .distinct()
-                .sorted()
+    private List<Watched> computing() {
+        return running.stream()
+                .filter(each -> each.isOlderThan(COMPUTES_AFTER)
+                        && each.thread().isVirtual()
+                        && each.thread().getState() == Thread.State.RUNNABLE)
                 .toList();
+    }
+
+    private void lend() {
+        var computing =
+                computing().stream().map(Watched::queue).distinct().sorted().toList();
         neededAt = System.nanoTime();
-        boolean isLent = carriers.lend();
+        boolean isLent = carriers.lendMore();
         if (!told.addAll(computing)) return;
         var advice = "If they compute for long, give their subscription platformThreads() or platform-threads";
         if (isLent)
@@ -63,6 +60,6 @@ final class CarrierWatch implements BackgroundTask.Pass {
 
     @Override
     public void end(boolean interrupted) {
-        carriers.takeBack();
+        carriers.takeBackAllBut(0);
     }
 }

@@ -127,6 +127,10 @@ public final class HandlerWatch {
             return thread;
         }
 
+        boolean isOlderThan(Duration age) {
+            return environment.nanoTime() - since > age.toNanos();
+        }
+
         String queue() {
             return queue;
         }

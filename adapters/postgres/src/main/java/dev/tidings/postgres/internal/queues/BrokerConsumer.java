@@ -32,6 +32,7 @@ final class BrokerConsumer {
 
     private static final long LONGEST_AWAIT_NANOS = Duration.ofMillis(25).toNanos();
     private static final int PAUSES_PER_AWAIT = 20;
+    private static final long ASKS_FOR_TURN_NANOS = Duration.ofMillis(250).toNanos();
 
     /** @param bindings null unless the queue is temporary */
     record Request(
@@ -67,6 +68,7 @@ final class BrokerConsumer {
     private boolean isLent;
     private boolean isShared = true;
     private long mayAwaitAt = System.nanoTime();
+    private long mayAskAt = System.nanoTime();
 
     BrokerConsumer(BrokerConsumption consumption, Request request, long queue, Runnable changed) {
         this.consumption = consumption;
@@ -120,6 +122,19 @@ final class BrokerConsumer {
         expectsMessages = true;
     }
 
+    /**
+     * Hears of new rows, and returns whether it wants them. Most of the time, a consumer that waits for its turn would ask in
+     * vain. The heartbeat finds what it ignores.
+     */
+    synchronized boolean announced() {
+        if (isExclusive() && !hasTurn) {
+            if (System.nanoTime() - mayAskAt < 0) return false;
+            mayAskAt = System.nanoTime() + ASKS_FOR_TURN_NANOS;
+        }
+        expectsMessages = true;
+        return true;
+    }
+
     synchronized boolean hasWork() {
         return !acks.isEmpty() || !requeues.isEmpty() || wanted() > 0;
     }
@@ -152,6 +167,7 @@ final class BrokerConsumer {
 
     synchronized List<Claim> took(Turn turn, List<Long> ids, int redelivered) {
         unsettled += ids.size();
+        expectsMessages |= !hasTurn && !ids.isEmpty() && isExclusive(); // it may have ignored later rows
         hasTurn |= !ids.isEmpty();
         if (turn.wanted() > 0) hasBacklog = ids.size() == turn.wanted();
         expectsMessages |= hasBacklog;

@@ -83,8 +83,9 @@ final class BrokerReader implements BackgroundTask.Pass {
 
     /** Reports that these queues have new messages. */
     void expect(List<Long> queues) {
-        for (var consumer : consumers()) if (queues.contains(consumer.queue())) consumer.expectMessages();
-        task.wake();
+        boolean isWanted = false;
+        for (var consumer : consumers()) if (queues.contains(consumer.queue())) isWanted |= consumer.announced();
+        if (isWanted) task.wake();
     }
 
     void beat(boolean sawOrphans) {
@@ -162,7 +163,7 @@ final class BrokerReader implements BackgroundTask.Pass {
         if (consumer != null && consumer.isFinished()) {
             database.callOn(connection, open -> statements.unsubscribe(open, consumer));
             consumption.unsubscribed();
-            expect(List.of(consumer.queue()));
+            for (var next : consumers()) if (next.queue() == consumer.queue()) next.expectMessages();
         } else if (consumption.needsConsumer()) {
             topology.declareOn(connection, session); // the queue may be as new as its consumption
             var id = tags.of(consumption.name())
