@@ -7,6 +7,7 @@
   </appender>
   <logger name="com.zaxxer.hikari" level="error"/>
   <logger name="org.apache.kafka.clients.NetworkClient" level="error"/>
+  <logger name="dev.tidings.internal.outbox.Pressure" level="debug"/>
   <root level="warn">
     <appender-ref ref="STDERR"/>
   </root>

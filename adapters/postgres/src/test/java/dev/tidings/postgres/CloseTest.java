@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.Backoff;
 import dev.tidings.MessageProperties;
 import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.postgres.fixtures.Gate;
 import dev.tidings.postgres.fixtures.Moved;
 import dev.tidings.postgres.fixtures.World;
 import dev.tidings.spi.OutgoingMessage;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +23,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CloseTest {
 
     private static final String QUEUE = "moves.queue";
-    private static final Backoff SOON = Backoff.fixed(Duration.ofMillis(20)).attempts(3);
 
     @RegisterExtension
     final World world = new World();
@@ -32,27 +31,39 @@ class CloseTest {
 
     @Test
     void a_close_releases_claims_that_have_not_begun() throws Exception {
-        var blocked = new CountDownLatch(1);
-        var first = world.start(application -> application
-                .drainTimeout(Duration.ofMillis(200))
-                .subscribe(Subscription.of(QUEUE).concurrency(1).retry(SOON).on(Moved.class, (message, tx) -> {
-                    if (attempts.incrementAndGet() <= 2) throw new IllegalStateException("no");
-                    blocked.await();
-                })));
-        first.inTransaction(tx -> tx.publishAll(List.of(new Moved("chair", 1), new Moved("table", 2))));
-        await().until(() -> attempts.get() == 3);
+        var first = withWaitingClaim(new Gate(world.dataSource()));
 
         first.close();
+
         // Before the claim ends, because its end would count as an attempt.
-        await().until(() -> unhandled("attempts = 1 and due_at <= now()") == 2);
+        await().until(() -> unhandled("attempts = 1 and due_at <= now()") == 1);
         world.start(application -> application.subscribe(Subscription.of(QUEUE)
                 .on(
                         Moved.class,
                         (message, tx) ->
                                 world.effect(tx::connection, message.data().thing(), "second"))));
-
         await().until(() -> world.effects("chair") + world.effects("table") == 2);
-        blocked.countDown();
+    }
+
+    /** Returns an instance that has claimed the retry of the chair, while the table has its only thread. */
+    private Tidings withWaitingClaim(Gate gate) throws Exception {
+        var first = world.start(application -> application
+                .store(PostgresStore.of(gate.dataSource(), world.schema()))
+                .drainTimeout(Duration.ofMillis(500))
+                .subscribe(Subscription.of(QUEUE)
+                        .concurrency(1)
+                        .retry(Backoff.fixed(Duration.ofHours(1)))
+                        .on(Moved.class, (message, tx) -> {
+                            if (attempts.incrementAndGet() == 1) throw new IllegalStateException("no");
+                            new CountDownLatch(1).await();
+                        })));
+        first.inTransaction(tx -> tx.publish(new Moved("chair", 1)));
+        await().until(() -> unhandled("state = 'RETRY'") == 1);
+        first.inTransaction(tx -> tx.publish(new Moved("table", 2)));
+        await().until(() -> attempts.get() == 2);
+        world.execute("update {schema}.unhandled set due_at = now()");
+        await().until(() -> unhandled("attempts = 2 and ended = 1") == 1);
+        return first;
     }
 
     @Test
@@ -97,15 +108,7 @@ class CloseTest {
     @Test
     void a_close_ends_in_time_without_the_database() throws Exception {
         var gate = new Gate(world.dataSource());
-        var first = world.start(application -> application
-                .store(PostgresStore.of(gate.dataSource(), world.schema()))
-                .drainTimeout(Duration.ofMillis(500))
-                .subscribe(Subscription.of(QUEUE).concurrency(1).retry(SOON).on(Moved.class, (message, tx) -> {
-                    if (attempts.incrementAndGet() <= 2) throw new IllegalStateException("no");
-                    new CountDownLatch(1).await();
-                })));
-        first.inTransaction(tx -> tx.publishAll(List.of(new Moved("chair", 1), new Moved("table", 2))));
-        await().until(() -> attempts.get() == 3 && unhandled("attempts = 2 and ended = 1") == 2);
+        var first = withWaitingClaim(gate);
 
         gate.close();
         try {
@@ -115,7 +118,7 @@ class CloseTest {
             gate.open();
         }
 
-        await().until(() -> unhandled("attempts = 1 and due_at <= now()") == 2);
+        await().until(() -> unhandled("attempts = 1 and due_at <= now()") == 1);
     }
 
     private long unhandled(String which) {

@@ -58,7 +58,7 @@ final class Acks {
         this(channel, prefetch, clock, finished, () -> {});
     }
 
-    /** @param acked called for each ack, before it is sent */
+    /** @param acked called after each {@link #ack} */
     Acks(Channel channel, int prefetch, ScheduledExecutorService clock, Runnable finished, Runnable acked) {
         this.acked = acked;
         this.channel = channel;
@@ -125,10 +125,11 @@ final class Acks {
         }
     }
 
-    boolean isHeld() {
+    /** Returns whether the acks have stopped, and at most this many deliveries are not settled yet. */
+    boolean areHeldWith(int unsettled) {
         lock.lock();
         try {
-            return isHeld;
+            return isHeld && unacked - count <= unsettled;
         } finally {
             lock.unlock();
         }
@@ -147,7 +148,6 @@ final class Acks {
     /** Acks a delivery. Call it once for each tag. */
     void ack(Tag tag) {
         boolean now;
-        acked.run();
         lock.lock();
         try {
             settled(tag);
@@ -158,6 +158,7 @@ final class Acks {
             lock.unlock();
         }
         if (now) send();
+        acked.run();
     }
 
     /** Returns a message to its queue at once. Call it instead of {@link #ack}. */

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -174,10 +175,8 @@ final class QueueReader {
             else tag = opened.basicConsume(queue, false, shown.text(), false, false, arguments, reading);
             current = reading;
             since = System.nanoTime();
-            opened.addShutdownListener(
-                    signal -> { // called at once if the channel is already closed
-                        if (!reading.isReplaced) ended(signal);
-                    });
+            // It is called at once if the channel is already closed.
+            opened.addShutdownListener(signal -> ended(signal, reading));
             if (prefetch > window.narrow()) narrowLater(reading);
         } catch (Throwable e) {
             opened.abort(); // an unknown consumer would keep messages
@@ -185,25 +184,27 @@ final class QueueReader {
         }
     }
 
-    /**
-     * Gives the queue a consumer with another prefetch, because a quorum queue cannot change that of a running one. The old
-     * consumer ends afterwards, so that the queue always has one.
-     */
+    /** Gives the queue a consumer with another prefetch, because a quorum queue cannot change that of a running one. */
     @SuppressWarnings("ReferenceEquality") // each channel has its own receiver
     private synchronized void replace(Receiver old, int prefetch) {
         var oldTag = tag;
+        var channel = old.getChannel();
         try {
-            if (cancelled || current != old || !old.getChannel().isOpen()) return;
-            open(old.getChannel().getConnection(), Map.of(), prefetch);
+            if (cancelled || current != old || !channel.isOpen()) return;
+            if (!window.keepsOrder()) open(channel.getConnection(), Map.of(), prefetch);
             old.isReplaced = true;
             replaced.removeIf(each -> !each.getChannel().isOpen());
             replaced.add(old);
-            old.getChannel().basicCancel(oldTag);
+            channel.basicCancel(oldTag);
+            if (!window.keepsOrder()) return;
+            giveBack(old); // two channels would return their messages in any order
+            open(channel.getConnection(), Map.of(), prefetch);
         } catch (IOException | ShutdownSignalException e) {
-            log.debug("{}: cannot change the prefetch: {}", queue, Reason.of(e));
-            if (old.isReplaced) old.close();
+            log.info("{}: cannot change the prefetch: {}", queue, Reason.of(e));
+            if (old.isReplaced) giveBack(old);
         } finally {
             old.acks.hurry();
+            if (isMissing()) ended.run();
         }
     }
 
@@ -218,7 +219,7 @@ final class QueueReader {
     /** The broker takes back a delivery that is under way at the cancel. So a single handler, which keeps the order, stays wide. */
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends by itself
     private void narrowLater(Receiver wide) {
-        if (window.narrow() == 1
+        if (window.keepsOrder()
                 || cancelled
                 || clock.isShutdown()
                 || !wide.getChannel().isOpen()) return;
@@ -233,8 +234,8 @@ final class QueueReader {
      * Delays the replacement of a short-lived channel, so that a message that kills its channel does not cause a busy
      * loop. Runs on the connection's thread without a lock, because the lock's owner may wait for this thread.
      */
-    private void ended(ShutdownSignalException signal) {
-        if (cancelled) return;
+    private void ended(ShutdownSignalException signal, Receiver reading) {
+        if (cancelled || (reading.isReplaced && signal.isInitiatedByApplication())) return;
         long now = System.nanoTime();
         if (now - since > LASTING.toNanos()) retry.reset();
         else if (!signal.isHardError()) retry.failed(now);
@@ -304,19 +305,32 @@ final class QueueReader {
         private final Acks acks;
         private final List<Delivery> oversized = new ArrayList<>(); // the client calls one method at a time
 
-        private boolean mayWiden;
+        private final AtomicBoolean mayWiden;
+        private volatile int kept; // the number of oversized ones
         private volatile boolean isReplaced;
 
         Receiver(Channel channel, int prefetch) {
             super(channel);
-            this.mayWiden = prefetch < window.wide();
-            this.acks = new Acks(channel, prefetch, clock, this::close, window::ended);
+            this.mayWiden = new AtomicBoolean(prefetch < window.wide());
+            this.acks = new Acks(channel, prefetch, clock, this::close, this::acked);
+        }
+
+        private void acked() {
+            window.ended();
+            widenIfHeld();
+        }
+
+        /** A single handler first finishes the messages of this channel. */
+        private void widenIfHeld() {
+            if (mayWiden.get()
+                    && acks.areHeldWith(window.keepsOrder() ? kept : Integer.MAX_VALUE)
+                    && mayWiden.getAndSet(false)) replaceSoon(this, window.wide());
         }
 
         @Override
         public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
             if (!acks.admits(envelope.getDeliveryTag())) return;
-            if (mayWiden) // an oversized message keeps its place for good
+            if (mayWiden.get()) // an oversized message keeps its place for good
             acks.holdWhenFull(window.size() == window.wide()
                     || !oversized.isEmpty()
                     || OversizedBodies.skippedSize(body) > 0);
@@ -334,9 +348,7 @@ final class QueueReader {
             if (skipped == 0) receiver.accept(delivery);
             else if (temporary == null) keep(delivery, skipped);
             else replaceQueue(skipped);
-            if (!mayWiden || !acks.isHeld()) return;
-            mayWiden = false;
-            replaceSoon(this, window.wide());
+            widenIfHeld();
         }
 
         /** The consumer of a temporary queue learns of a missed message by its new queue. */
@@ -348,6 +360,7 @@ final class QueueReader {
         /** Leaves a message unsettled, because only the broker has its body. A return would bring it back at once. */
         private void keep(Delivery delivery, long size) {
             oversized.add(delivery);
+            kept = oversized.size();
             var id = delivery.message().properties().messageId();
             if (!cancelled) conditions.report(OversizedBodies.condition(aboutOversized(), id, size));
         }

@@ -52,7 +52,7 @@ final class Driver {
      */
     void drive(TorturePlan.Load load, BooleanSupplier mayEnd) throws InterruptedException {
         long began = System.nanoTime();
-        pace.run(Integer.MAX_VALUE, load.rate(), number -> {
+        pace.run(Integer.MAX_VALUE, load.rate(), load.inWaves(), number -> {
             if (System.nanoTime() - began > load.longest().toNanos()) pace.stop();
             else if (number > load.messages() && mayEnd.getAsBoolean()) pace.stop();
             else send(load.transfer(number));

@@ -88,6 +88,11 @@ public final class TortureCommand implements Callable<Integer> {
     private int rate;
 
     @Option(
+            names = "--waves",
+            description = "With transfers: sends four fifths of each 20 s at once, so that load and calm alternate.")
+    private boolean inWaves;
+
+    @Option(
             names = "--faults",
             paramLabel = "KIND",
             defaultValue = "all",
@@ -289,7 +294,7 @@ public final class TortureCommand implements Callable<Integer> {
 
     private int torture(World world, long chosen, Progress progress) throws Exception {
         var load = new TorturePlan.Load(
-                messages, rate, Duration.ofMinutes(minutes), chosen, new TorturePlan.Troubles(1, deadly));
+                messages, rate, Duration.ofMinutes(minutes), chosen, new TorturePlan.Troubles(1, deadly), inWaves);
         var plan = new TorturePlan(load, kinds(), faultEvery, Duration.ofSeconds(75), "", rounds);
         boolean upgrades = kinds().stream().anyMatch(fault -> fault.kind().equals("rolling-upgrade"));
         var bank = new Bank("", upgrades ? world.settings().previous() : "", hasArchive);

@@ -35,10 +35,14 @@ public record TorturePlan(
      * @param longest time limit for sending
      * @param trouble share of the transfers that make trouble
      */
-    public record Load(int messages, int rate, Duration longest, long seed, Troubles trouble) {
+    public record Load(int messages, int rate, Duration longest, long seed, Troubles trouble, boolean inWaves) {
 
         private static final long MOST_MOVED = 100;
         private static final long TOO_MUCH = 1_000_000_000_000L;
+
+        public Load(int messages, int rate, Duration longest, long seed, Troubles trouble) {
+            this(messages, rate, longest, seed, trouble, false);
+        }
 
         /** Returns the same transfer for the same seed and number. */
         Transfer transfer(int number) {

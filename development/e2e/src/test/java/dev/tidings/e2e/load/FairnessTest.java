@@ -144,7 +144,25 @@ class FairnessTest {
         }
 
         @Test
-        void a_quick_handler_gets_its_prefetch_and_keeps_the_order_of_its_queue() {
+        void quick_handlers_get_their_prefetch() {
+            var opens = new CountDownLatch(1);
+            var instance = studio.start(
+                    Studio.USUAL_POOL,
+                    videos((message, tx) -> {
+                                opens.await();
+                                if (message.data().number() >= 200) end.await();
+                            })
+                            .atLeastOnce()
+                            .concurrency(2));
+            upload(instance, 210);
+
+            opens.countDown();
+
+            await().until(() -> waiting(instance) == 6);
+        }
+
+        @Test
+        void a_single_quick_handler_gets_its_prefetch_and_keeps_the_order_of_its_queue() {
             var handled = new CopyOnWriteArrayList<Integer>();
             var opens = new CountDownLatch(1);
             var instance = studio.start(
@@ -187,6 +205,25 @@ class FairnessTest {
                         assertThat(trouble.name()).isEqualTo(studio.videos);
                         assertThat(trouble.reason()).contains(studio.mails);
                     }));
+        }
+
+        @Test
+        @Tag("faults")
+        void a_trouble_names_the_queue_that_leaves_nothing_of_an_unknown_pool_to_tidings() {
+            var opens = new CountDownLatch(1);
+            var instance = studio.startOnUnknownPool(videos((message, tx) -> {
+                opens.await();
+                Studio.readRow(tx);
+                end.await();
+            }));
+            upload(instance, 12);
+            await().until(() -> waiting(instance) == 0);
+
+            opens.countDown();
+
+            await().untilAsserted(() -> assertThat(instance.tidings().troubles())
+                    .anyMatch(each ->
+                            each.code().equals("pool-held") && each.name().equals(studio.videos)));
         }
 
         @Test

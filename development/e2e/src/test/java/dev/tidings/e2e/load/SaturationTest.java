@@ -41,7 +41,7 @@ class SaturationTest {
         @RegisterExtension
         final Studio studio;
 
-        private final Logger log = (Logger) LoggerFactory.getLogger("dev.tidings.internal.outbox.Relay");
+        private final Logger log = (Logger) LoggerFactory.getLogger("dev.tidings.internal.outbox.Pressure");
         private final @Nullable Level level = log.getLevel();
         private final AtomicInteger published = new AtomicInteger();
         private final AtomicInteger direct = new AtomicInteger();

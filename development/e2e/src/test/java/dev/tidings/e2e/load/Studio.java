@@ -14,15 +14,18 @@ import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.Broker;
 import dev.tidings.testkit.Patience;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.jdbc.datasource.AbstractDataSource;
 
 /** A service that renders videos slowly, and sends mails quickly. Each instance has its own pool. */
 final class Studio implements AfterEachCallback {
@@ -54,9 +57,31 @@ final class Studio implements AfterEachCallback {
         return start(connections, UnaryOperator.identity(), subscriptions);
     }
 
+    /** Starts an instance on a pool that Tidings does not know. */
+    Instance startOnUnknownPool(Subscription... subscriptions) {
+        var pool = newPool(USUAL_POOL);
+        opened.push(pool);
+        var unknown = new AbstractDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return pool.getConnection();
+            }
+
+            @Override
+            public Connection getConnection(String user, String password) throws SQLException {
+                return pool.getConnection();
+            }
+        };
+        return start(unknown, UnaryOperator.identity(), subscriptions);
+    }
+
     Instance start(int connections, UnaryOperator<Broker> wrapping, Subscription... subscriptions) {
         var pool = newPool(connections);
         opened.push(pool);
+        return start(pool, wrapping, subscriptions);
+    }
+
+    private Instance start(DataSource pool, UnaryOperator<Broker> wrapping, Subscription... subscriptions) {
         var broker = wrapping.apply(transport.connect(pool, name));
         var builder = Tidings.builder()
                 .source("urn:test:" + name)

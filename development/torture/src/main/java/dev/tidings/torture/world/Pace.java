@@ -7,6 +7,9 @@ import java.util.function.IntConsumer;
 /** Starts tasks at a given rate and limits the number of running tasks. */
 public final class Pace {
 
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final int WAVE_SECONDS = 20;
+
     private final int mostUnderWay;
     private final Semaphore free;
     private volatile boolean stopped;
@@ -22,10 +25,15 @@ public final class Pace {
      * @param perSecond 0 for no limit
      */
     public void run(int count, int perSecond, IntConsumer task) throws InterruptedException {
+        run(count, perSecond, false, task);
+    }
+
+    /** @param inWaves whether most tasks of each wave are due at its start, so that the load saturates and then falls */
+    public void run(int count, int perSecond, boolean inWaves, IntConsumer task) throws InterruptedException {
         long began = System.nanoTime();
         for (int number = 1; number <= count && !stopped; number++) {
             if (perSecond > 0) {
-                long due = began + number * TimeUnit.SECONDS.toNanos(1) / perSecond;
+                long due = began + (inWaves ? dueInWaves(number, perSecond) : number * SECOND / perSecond);
                 TimeUnit.NANOSECONDS.sleep(due - System.nanoTime()); // keeps the rate
             }
             free.acquire();
@@ -33,6 +41,13 @@ public final class Pace {
         }
         free.acquire(mostUnderWay);
         free.release(mostUnderWay);
+    }
+
+    /** Returns the nanoseconds after the start. The last fifth of a wave's tasks is spread over its time. */
+    static long dueInWaves(int number, int perSecond) {
+        long tasks = (long) WAVE_SECONDS * perSecond;
+        long late = Math.max(0, 5 * (number % tasks) - 4 * tasks);
+        return (number / tasks * tasks + late) * SECOND / perSecond;
     }
 
     private void start(int number, IntConsumer task) {

@@ -17,6 +17,7 @@ public final class SpareCarriers {
     private static final int LATE_LOOKS = 3;
 
     private static final int MOST_TASKS = 20_000;
+    private static final String LIMIT = "jdk.virtualThreadScheduler.maxPoolSize";
     private static final String CARRIER = "jdk.internal.misc.CarrierThread";
 
     private volatile boolean probeWaits;
@@ -37,15 +38,16 @@ public final class SpareCarriers {
     /**
      * Raises their number in steps, because idle ones cost time too. Call it whenever they are needed.
      *
-     * @return false if this JVM has another kind of scheduler
+     * @return false if this JVM allows none, or has another kind of scheduler
      */
     public boolean lendMore() {
         if (scheduler == null) scheduler = findScheduler();
         var found = scheduler;
         if (found == null) return false;
-        lend(found, Math.clamp(lent + Math.min(3L * lent, 32), 2, MOST));
+        int allowed = Integer.getInteger(LIMIT, Integer.MAX_VALUE) - (found.getParallelism() - lent);
+        lend(found, Math.clamp(allowed, 0, Math.clamp(lent + Math.min(3L * lent, 32), 2, MOST)));
         startCarrier(found);
-        return true;
+        return lent > 0;
     }
 
     public int lent() {

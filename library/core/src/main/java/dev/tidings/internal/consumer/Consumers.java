@@ -108,6 +108,7 @@ public final class Consumers {
         this.peerSubjects = factory.peerSubjects;
         this.store = store;
         this.pauses = store == null ? null : new PauseWatch(store.pauses(), consumers, parts.watch(), environment);
+        if (pauses != null) limiter.watch(pauses::isUnanswered);
     }
 
     /** Returns the troubles of the subscriptions' setup. */

@@ -82,7 +82,8 @@ public final class Inlet implements Source {
 
         private void connect() {
             var prefetches = Port.PREFETCHES.in(broker);
-            if (prefetches != null && !isOrdered()) prefetches.announce(subscription.queue());
+            if (prefetches != null && !isOrdered())
+                prefetches.announce(subscription.queue(), subscription.concurrency());
             ofQueue = broker.consume(subscription.queue(), prefetch, receiver);
         }
 

@@ -42,7 +42,7 @@ final class PauseWatch {
     private final CountDownLatch firstLook = new CountDownLatch(1);
     private boolean hasLooked; // for the task only, as the following
     private boolean isOutage;
-    private long answeredAt;
+    private volatile long answeredAt; // any thread may read it
 
     /** @param consumers paused until the first look, so that a restart does not end a pause */
     PauseWatch(Pauses pauses, List<QueueConsumer> consumers, HandlerWatch handlers, Environment environment) {
@@ -67,6 +67,11 @@ final class PauseWatch {
 
     void close() {
         task.stop();
+    }
+
+    /** Returns whether the look that followed the last answer has waited for three seconds. */
+    boolean isUnanswered() {
+        return environment.nanoTime() - answeredAt > EVERY.plusSeconds(3).toNanos();
     }
 
     private Duration look() {

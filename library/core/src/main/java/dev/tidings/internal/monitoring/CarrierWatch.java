@@ -6,8 +6,8 @@ import dev.tidings.internal.background.SpareCarriers;
 import dev.tidings.internal.monitoring.HandlerWatch.Watched;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,21 +34,20 @@ final class CarrierWatch implements BackgroundTask.Pass {
     public Duration run() {
         if (!running.isEmpty() && carriers.areNeeded()) lend();
         else if (carriers.lent() > 0 && System.nanoTime() - neededAt > LENT_AT_LEAST.toNanos())
-            carriers.takeBackAllBut(computing().size());
+            carriers.takeBackAllBut((int)
+                    computing().filter(each -> each.isOlderThan(COMPUTES_AFTER)).count());
         return running.isEmpty() ? WITHOUT_HANDLERS : EVERY;
     }
 
-    private List<Watched> computing() {
+    /** Includes those that wait for a carrier. */
+    private Stream<Watched> computing() {
         return running.stream()
-                .filter(each -> each.isOlderThan(COMPUTES_AFTER)
-                        && each.thread().isVirtual()
-                        && each.thread().getState() == Thread.State.RUNNABLE)
-                .toList();
+                .filter(each -> each.thread().isVirtual() && each.thread().getState() == Thread.State.RUNNABLE);
     }
 
     private void lend() {
-        var computing =
-                computing().stream().map(Watched::queue).distinct().sorted().toList();
+        var computing = computing().map(Watched::queue).distinct().sorted().toList();
+        if (computing.isEmpty()) return; // the application's own threads are its own business
         neededAt = System.nanoTime();
         boolean isLent = carriers.lendMore();
         if (!told.addAll(computing)) return;

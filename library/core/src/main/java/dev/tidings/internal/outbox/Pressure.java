@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Pressure {
 
-    private static final Logger log = LoggerFactory.getLogger(Relay.class);
+    private static final Logger log = LoggerFactory.getLogger(Pressure.class);
 
     private static final long WINDOW = Duration.ofMillis(250).toNanos();
     private static final int WINDOWS_TO_BEGIN = 2;

@@ -16,6 +16,7 @@ public final class PrefetchWindow {
 
     private final int narrow;
     private final int wide;
+    private final boolean keepsOrder;
     private final LongSupplier nanoTime;
     private int ended;
     private long countsSince;
@@ -24,6 +25,11 @@ public final class PrefetchWindow {
 
     /** @param narrow as many as the consumer handles at a time */
     public PrefetchWindow(int narrow, int wide, LongSupplier nanoTime) {
+        this(narrow, wide, false, nanoTime);
+    }
+
+    PrefetchWindow(int narrow, int wide, boolean keepsOrder, LongSupplier nanoTime) {
+        this.keepsOrder = keepsOrder;
         this.narrow = narrow;
         this.wide = wide;
         this.nanoTime = nanoTime;
@@ -59,6 +65,11 @@ public final class PrefetchWindow {
 
     public synchronized boolean wasQuickWithin(long nanos) {
         return hasBeenQuick && nanoTime.getAsLong() - quickAt < nanos;
+    }
+
+    /** Returns whether the consumer has a single handler, which relies on the order of the queue. */
+    public boolean keepsOrder() {
+        return keepsOrder;
     }
 
     public int narrow() {

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class ConnectionLimiter {
     private final List<PoolShare> shares = new CopyOnWriteArrayList<>();
     private final Environment environment;
     private volatile @Nullable UnavailableException lastFailure;
+    private volatile BooleanSupplier isTidingsWaiting = () -> false;
 
     /** @param poolSize 0 if it is unknown */
     public ConnectionLimiter(int poolSize, int reserved, Environment environment) {
@@ -91,12 +93,18 @@ public final class ConnectionLimiter {
                 && !Thread.currentThread().isInterrupted()) lastFailure = outage;
     }
 
-    /** Blames the queues with slow handlers, if another queue gets no connection at all. */
+    /** @param isWaiting whether Tidings' own statements go unanswered. Handlers may have all of a pool of unknown size */
+    public void watch(BooleanSupplier isWaiting) {
+        if (!limitsHolders) isTidingsWaiting = isWaiting;
+    }
+
+    /** Blames the queues with slow handlers, if another queue or Tidings itself gets no connection at all. */
     void look() {
-        var waiting = shares.stream()
+        var shutOut = shares.stream()
                 .filter(PoolShare::isShutOut)
                 .map(PoolShare::queue)
                 .toList();
+        var waiting = shutOut.isEmpty() && isTidingsWaiting.getAsBoolean() ? List.of("Tidings itself") : shutOut;
         if (!waiting.isEmpty()) shares.forEach(each -> each.blameIfSlow(waiting));
     }
 
@@ -106,7 +114,7 @@ public final class ConnectionLimiter {
         return shares.stream().flatMap(each -> each.blame().stream()).toList();
     }
 
-    /** @param waiting the queues that got no connection */
+    /** @param waiting those that got no connection */
     public record Blame(String queue, int connections, List<String> waiting) {
 
         public String reason() {

@@ -77,7 +77,7 @@ final class PoolPermits {
 
     /** Quick handlers may turn slow at any time, so even they leave one permit. */
     private boolean mayTake(Account account) {
-        int kept = Math.min(accountsWithout, account.isQuick ? 1 : Math.ceilDiv(size, 4));
+        int kept = Math.min(accountsWithout, Math.min(size / 4, account.isQuick ? 1 : size));
         return free > (account.permits == 0 ? 0 : kept);
     }
 

@@ -26,6 +26,15 @@ class PrefetchWindowTest {
         assertThat(window.size()).isEqualTo(32);
     }
 
+    @Test
+    void a_single_handler_relies_on_the_order_even_if_it_takes_batches() {
+        var prefetches = new Prefetches();
+        prefetches.announce("a.queue", 1);
+
+        assertThat(prefetches.windowOf("a.queue", 10).keepsOrder()).isTrue();
+        assertThat(prefetches.windowOf("a.queue", 10).size()).as("not announced").isEqualTo(10);
+    }
+
     private void end(int messages, Duration apart) {
         for (int i = 0; i < messages; i++) {
             now += apart.toNanos();

@@ -29,6 +29,16 @@ class PoolPermitsTest {
     }
 
     @Test
+    void a_small_pool_is_not_divided() {
+        var few = new PoolPermits(2);
+        var busy = few.open();
+        few.open();
+
+        assertThat(few.ask(busy)).isNull();
+        assertThat(few.ask(busy)).isNull();
+    }
+
+    @Test
     void quick_handlers_leave_only_one() {
         permits.open();
         permits.open();

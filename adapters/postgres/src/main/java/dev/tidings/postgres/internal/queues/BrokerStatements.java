@@ -129,12 +129,13 @@ record BrokerStatements(Schema schema) {
             var consumers = texts(own, each -> each.consumer().id().toString());
             boolean proves = own.stream().anyMatch(each -> !each.offered().isEmpty());
             Collections.addAll(arguments, queues, consumers);
-            if (proves) Collections.addAll(arguments, session.id(), queues, consumers);
+            if (proves)
+                Collections.addAll(arguments, session.id(), arguments.get(1), arguments.get(2), queues, consumers);
             arguments.add(texts(own, each -> arrayOf(each.handed())));
             if (proves) arguments.add(texts(own, each -> arrayOf(each.offered())));
             arguments.add(own.stream().mapToInt(Part::room).toArray());
             sql = "select * from {schema}.publish_and_take(?, ?, ?, ?, ?, ?, ?::uuid[], "
-                    + (proves ? "{schema}.in_turn(?, ?, ?::uuid[], ?, ?)" : "?") + ", ?)";
+                    + (proves ? "{schema}.in_turn(?, ?, ?, ?, ?::uuid[], ?, ?)" : "?") + ", ?)";
         }
         return query(
                 connection,

@@ -48,6 +48,10 @@ final class OwnConsumers {
     private static final class Route {
         private final Set<String> ownQueues = new HashSet<>();
         private boolean hasOtherQueues = true;
+
+        boolean isSharedBy(BrokerConsumer consumer) {
+            return ownQueues.contains(consumer.address()) && (hasOtherQueues || ownQueues.size() > 1);
+        }
     }
 
     /**
@@ -77,7 +81,7 @@ final class OwnConsumers {
     }
 
     private boolean hand(Publish publish, BrokerConsumer consumer) {
-        boolean suits = publish.isFirstCopy() && (!consumer.isExclusive() || consumer.mayProveTurn());
+        boolean suits = publish.isFirstCopy() && (!consumer.isExclusive() || mayComeInTurn(publish, consumer));
         consumer.awaitRows(suits); // also for the take with the publish
         if (!suits || consumer.isExclusive() || consumer.borrow() == 0) return false;
         try {
@@ -189,12 +193,17 @@ final class OwnConsumers {
     }
 
     /** Offers all or none: only the statement knows which are for this queue, and none may overtake one that gets a row. */
-    private static List<Integer> offered(List<Publish> batch, BrokerConsumer consumer, int room) {
-        boolean suits = consumer.mayProveTurn()
-                && batch.size() <= room
+    private List<Integer> offered(List<Publish> batch, BrokerConsumer consumer, int room) {
+        boolean suits = batch.size() <= room
                 && !consumer.hasUnsettledRows()
-                && batch.stream().allMatch(Publish::isFirstCopy);
+                && batch.stream().allMatch(each -> mayComeInTurn(each, consumer));
         return suits ? IntStream.rangeClosed(1, batch.size()).boxed().toList() : List.of();
+    }
+
+    private boolean mayComeInTurn(Publish publish, BrokerConsumer consumer) {
+        return consumer.mayProveTurn()
+                && publish.isFirstCopy()
+                && !routeOf(publish.message()).isSharedBy(consumer);
     }
 
     /** Returns the nanoseconds until a delivery needs a row; the maximum if none is in memory. */

@@ -217,6 +217,23 @@ class OwnConsumersTest {
         });
     }
 
+    /** The other subscriber may answer at once, and a crash must not let its answer come first. */
+    @Test
+    void a_message_for_another_queue_too_keeps_its_place_in_the_ordered_one_by_a_row() {
+        var broker = started(names.topology().orderedQueue(names.queue()));
+        consume(broker, 9);
+        started(Topology.empty().bind(names.exchange(), "#", "other"));
+
+        for (var text : List.of("just bound", "known")) {
+            publish(broker, Copy.FIRST, text).join();
+
+            assertThat(select("select id > 0 from {schema}.message where body = '" + text + "'"))
+                    .containsExactly("t", "t");
+            await().until(() -> received().contains(text));
+            deliveries.getLast().ack();
+        }
+    }
+
     @Test
     void the_next_turn_begins_with_an_unsettled_delivery_from_memory() {
         var broker = started(names.topology().orderedQueue(names.queue()));
@@ -243,8 +260,9 @@ class OwnConsumersTest {
             })
     void no_turn_is_proved_while_anything_may_come_first(String change) throws SQLException {
         consume(started(names.topology().orderedQueue(names.queue())), 9);
-        var proof = "select ({schema}.in_turn(session, array[queue], array[id], '{\"{}\"}', '{\"{1}\"}'))[1]"
-                + " from {schema}.consumer where turn = 1";
+        var proof =
+                "select ({schema}.in_turn(session, '{}', '{}', array[queue], array[id], '{\"{}\"}', '{\"{1}\"}'))[1]"
+                        + " from {schema}.consumer where turn = 1";
         assertThat(select(proof)).containsExactly("{1}");
 
         try (var connection = pool.getConnection();
