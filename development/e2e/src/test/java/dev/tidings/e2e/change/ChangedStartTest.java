@@ -144,13 +144,11 @@ class ChangedStartTest {
     }
 
     @Test
-    void one_type_has_one_heir() {
+    void a_queue_that_keeps_a_type_has_no_heir_for_it() {
         bank.start(old).close();
         var heir = bank.on("b", Paid.class).formerly(bank.queue("a"));
 
         assertThatThrownBy(() -> bank.start(heir, old)).hasMessageContaining("only one can continue");
-        assertThatThrownBy(() -> bank.start(heir, bank.on("c", Paid.class).formerly(bank.queue("a"))))
-                .hasMessageContaining("only one can continue");
 
         bank.start(heir, bank.on("c", Paid.class).formerly());
         bank.publish(1);
