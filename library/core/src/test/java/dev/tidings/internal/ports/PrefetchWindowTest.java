@@ -32,7 +32,9 @@ class PrefetchWindowTest {
         prefetches.announce("a.queue", 1);
 
         assertThat(prefetches.windowOf("a.queue", 10).keepsOrder()).isTrue();
-        assertThat(prefetches.windowOf("a.queue", 10).size()).as("not announced").isEqualTo(10);
+        assertThat(prefetches.windowOf("a.queue", 10).size())
+                .as("not announced")
+                .isEqualTo(10);
     }
 
     private void end(int messages, Duration apart) {
