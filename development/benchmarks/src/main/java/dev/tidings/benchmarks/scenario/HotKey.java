@@ -19,21 +19,6 @@ import java.util.stream.Collectors;
 /** Measures the top rate of one subject, and how often the relay reads each of its rows. */
 public final class HotKey implements Scenario {
 
-    /** Puts a function that counts the rows in the place of the relay's claim. That works for each release. */
-    private static final String COUNT_READS = """
-        create sequence %1$s.reads;
-        do $$
-        declare
-            claim constant oid := '%1$s.outbox_claim_new'::regproc;
-            arguments constant text := pg_get_function_arguments(claim);
-            result constant text := pg_get_function_result(claim);
-        begin
-            alter function %1$s.outbox_claim_new rename to counted_claim;
-            execute format('create function %1$s.outbox_claim_new(%%s) returns %%s language plpgsql as %%L', arguments, result,
-                'begin return query select * from %1$s.counted_claim($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) r'
-                ' where case when r.id is null then true else nextval(''%1$s.reads'') > 0 end; end');
-        end $$""";
-
     @Override
     public String name() {
         return "hot-key";
@@ -76,7 +61,7 @@ public final class HotKey implements Scenario {
     private static Entrant counting(Crew.Member member, DepositTurns turns, Map<String, List<Double>> reads)
             throws SQLException {
         var schema = member.own(Schemas.SCHEMA);
-        turns.database().execute(COUNT_READS.formatted(schema));
+        turns.database().execute(countReadsIn(schema));
         var entrant = PostgresEffect.entrant(member, "", Variant.HOT_KEY, turns);
         return new Entrant(entrant.name(), entrant.settings(), pace -> {
             turns.database().text("select setval('" + schema + ".reads', 1)");
@@ -85,6 +70,23 @@ public final class HotKey implements Scenario {
             reads.computeIfAbsent(entrant.name(), any -> new ArrayList<>()).add(rows / measured.messages());
             return measured;
         });
+    }
+
+    /** Puts a function that counts the rows in the place of the relay's claim. That works for each release. */
+    private static String countReadsIn(String schema) {
+        return """
+        create sequence %1$s.reads;
+        do $$
+        declare
+            claim constant oid := '%1$s.outbox_claim_new'::regproc;
+            arguments constant text := pg_get_function_arguments(claim);
+            result constant text := pg_get_function_result(claim);
+        begin
+            alter function %1$s.outbox_claim_new rename to counted_claim;
+            execute format('create function %1$s.outbox_claim_new(%%s) returns %%s language plpgsql as %%L', arguments, result,
+                'begin return query select * from %1$s.counted_claim($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) r'
+                ' where case when r.id is null then true else nextval(''%1$s.reads'') > 0 end; end');
+        end $$""".formatted(schema);
     }
 
     /** Leaves out the warm-up. */

@@ -150,6 +150,8 @@ final class Stage implements AutoCloseable {
         for (var log : Tools.files(logs, ".log"))
             assertThat(Files.readAllLines(log))
                     .as(log.toString())
+                    .filteredOn(
+                            line -> !line.matches(".* migration of schema \\w+ waits .*")) // it gives way to traffic
                     .noneMatch(line ->
                             line.contains("ERROR") && !NEW_COLUMN.matcher(line).find());
         System.out.println(name + ": " + ledger.report());
