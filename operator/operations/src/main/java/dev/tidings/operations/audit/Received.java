@@ -27,20 +27,26 @@ record Received(
         Instant cameAt,
         @Nullable RunMark mark) {
 
+    /** The rows of a group that have a time. An aggregate would collect them for each message, and few need them. */
+    private static final String COPIES = """
+        {schema}.inbox c where c.consumer = i.consumer and c.source = i.source and c.id = i.id
+           and c.time >= min(i.time) filter (where i.time <> 'epoch') order by c.time""";
+
     /**
      * A message has up to three rows, and each later copy may add one. With the consumer in the comparison of rows,
      * PostgreSQL would read the index from the consumer's first row for each page.
      */
     private static final String HANDLED = """
-        select source, id, %s, %s, min({run}), case when count(*) > 2 then array_agg(%s) end,
-               case when count(*) > 2 then array_agg({run}) end, %s
-          from {schema}.inbox
+        select source, id, %1$s, %2$s, min({run}), case when count(*) > 2 then array(select %3$s from %5$s) end,
+               case when count(*) > 2 then array(select {run} from %5$s) end, %4$s
+          from {schema}.inbox i
          where consumer = ? and (source, id) > (?, ?) and (time >= ? or time = 'epoch')
          group by consumer, source, id order by consumer, source, id limit ?""".formatted(
                     EpochMicros.sql("max(time)"),
                     EpochMicros.sql("min(handled_at)"),
                     EpochMicros.sql("time"),
-                    EpochMicros.sql("min(time)"));
+                    EpochMicros.sql("min(time)"),
+                    COPIES);
 
     private static final String STORED =
             """
