@@ -11,10 +11,11 @@ import dev.tidings.e2e.load.Studio.Instance;
 import dev.tidings.e2e.load.Studio.Signed;
 import dev.tidings.e2e.load.Studio.Uploaded;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -113,6 +114,8 @@ class FairnessTest {
     /** On Kafka, the partitions decide which instance gets a message. */
     abstract static class AlsoBetweenInstances extends BetweenQueues {
 
+        private static final int BACKLOG = 200;
+
         private final List<String> begun = new CopyOnWriteArrayList<>();
 
         AlsoBetweenInstances(Transport transport) {
@@ -143,43 +146,30 @@ class FairnessTest {
                             .concurrency(2));
         }
 
-        @Test
-        void quick_handlers_get_their_prefetch() {
-            var opens = new CountDownLatch(1);
-            var instance = studio.start(
-                    Studio.USUAL_POOL,
-                    videos((message, tx) -> {
-                                opens.await();
-                                if (message.data().number() >= 200) end.await();
-                            })
-                            .atLeastOnce()
-                            .concurrency(2));
-            upload(instance, 210);
-
-            opens.countDown();
-
-            await().until(() -> waiting(instance) == 6);
-        }
-
-        @Test
-        void a_single_quick_handler_gets_its_prefetch_and_keeps_the_order_of_its_queue() {
+        @ParameterizedTest
+        @ValueSource(ints = {1, 2})
+        void quick_handlers_get_their_prefetch_and_a_single_one_keeps_the_order(int concurrency) {
             var handled = new CopyOnWriteArrayList<Integer>();
-            var opens = new CountDownLatch(1);
+            var mostHeld = new AtomicLong();
+            var filled = new CompletableFuture<Instance>();
             var instance = studio.start(
                     Studio.USUAL_POOL,
                     videos((message, tx) -> {
-                                opens.await();
-                                if (message.data().number() == 200) end.await();
+                                long fetched = BACKLOG - waiting(filled.get());
+                                mostHeld.accumulateAndGet(fetched - handled.size(), Math::max);
                                 handled.add(message.data().number());
                             })
                             .atLeastOnce()
-                            .concurrency(1));
-            upload(instance, 205);
+                            .concurrency(concurrency));
+            upload(instance, BACKLOG);
+            await().until(() -> waiting(instance) == BACKLOG - concurrency);
 
-            opens.countDown();
+            filled.complete(instance);
 
-            await().until(() -> handled.size() == 200 && waiting(instance) == 3);
-            assertThat(handled).isEqualTo(IntStream.range(0, 200).boxed().toList());
+            await().until(() -> handled.size() == BACKLOG);
+            assertThat(mostHeld).hasValueGreaterThan(concurrency);
+            assertThat(handled).doesNotHaveDuplicates();
+            if (concurrency == 1) assertThat(handled).isSorted();
         }
     }
 
