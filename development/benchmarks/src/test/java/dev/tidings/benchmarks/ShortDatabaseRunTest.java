@@ -10,6 +10,8 @@ import dev.tidings.benchmarks.scenario.AuditTime;
 import dev.tidings.benchmarks.scenario.BenchPlan;
 import dev.tidings.benchmarks.scenario.CommitToEffect;
 import dev.tidings.benchmarks.scenario.EventAppends;
+import dev.tidings.benchmarks.scenario.FourInstances;
+import dev.tidings.benchmarks.scenario.HotKey;
 import dev.tidings.benchmarks.scenario.KilledRelay;
 import dev.tidings.benchmarks.scenario.Once;
 import dev.tidings.benchmarks.scenario.OutboxRate;
@@ -173,6 +175,24 @@ class ShortDatabaseRunTest {
             assertThat(round.busyPercent()).isBetween(0L, 100L);
             assertThat(round.databaseCpuNanos()).isNotEqualTo(Measurement.UNKNOWN);
         });
+    }
+
+    @Test
+    void the_reads_of_a_hot_key_are_counted() throws Exception {
+        var outcome = only(new HotKey().run(ShortRuns.of(0.5)));
+
+        assertThat(contenders(outcome)).containsExactly("Spring Modulith", "Tidings");
+        assertThat(outcome.explanation()).containsPattern("reads for each event: Tidings \\d");
+    }
+
+    @Test
+    void four_instances_are_compared_with_four_schedulers_and_with_one_instance() throws Exception {
+        var outcomes = new FourInstances().run(ShortRuns.of(0.5));
+
+        assertThat(outcomes.getFirst().baseline()).startsWith("db-scheduler");
+        assertThat(outcomes.getLast().baseline()).isEqualTo("Tidings, one instance, ordered");
+        assertThat(rounds(outcomes.getLast()))
+                .allSatisfy(round -> assertThat(round.messages()).isEqualTo(150));
     }
 
     @Test

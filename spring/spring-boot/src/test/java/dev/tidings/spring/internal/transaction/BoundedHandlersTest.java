@@ -10,6 +10,7 @@ import dev.tidings.spring.Harbour;
 import dev.tidings.spring.Subscribe;
 import dev.tidings.spring.internal.monitoring.TidingsHealthIndicator;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,19 @@ class BoundedHandlersTest {
         application(jdbc -> jdbc.sql("select pg_sleep(600)").query().listOfRows())
                 .withPropertyValues(SETTINGS + "timeout=500ms")
                 .run(context -> publishAndAwaitDeadLetter());
+    }
+
+    @Test
+    void a_property_moves_a_handler_to_platform_threads() {
+        var thread = new CompletableFuture<Thread>();
+        application(jdbc -> {
+                    thread.complete(Thread.currentThread());
+                    throw new IllegalStateException("no berth");
+                })
+                .withPropertyValues(SETTINGS + "platform-threads=true")
+                .run(context -> publishAndAwaitDeadLetter());
+
+        assertThat(thread.join().isVirtual()).isFalse();
     }
 
     @Test
