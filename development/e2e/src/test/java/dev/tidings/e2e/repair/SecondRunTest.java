@@ -23,6 +23,11 @@ class SecondRunTest {
     private static final String PARKED = "unhandled where state = 'DEAD' and reason = 'differs-from-first-run'";
     private static final String AS_PREVIEW_5 = "update inbox set run = null";
 
+    /** One message in a thousand has such a time, which looks as if a peer had rounded it. */
+    private static final String LAST_ON_A_WHOLE_MILLISECOND = """
+        update inbox set time = date_trunc('milliseconds', time) + interval '1 millisecond'
+         where time = (select max(time) from inbox)""";
+
     @RegisterExtension
     final Company company = new Company();
 
@@ -68,6 +73,8 @@ class SecondRunTest {
     @Tag("faults")
     void other_data_under_the_same_id_is_parked_and_the_audit_shows_each_order_after_a_replay() throws Exception {
         var tenant = restoredAfterFive(Result.DATA_BY_TIME);
+        tenant.books.execute(LAST_ON_A_WHOLE_MILLISECOND);
+
         repairAndStart(tenant);
         assertParked(tenant);
 

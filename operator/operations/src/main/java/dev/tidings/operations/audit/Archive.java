@@ -55,15 +55,18 @@ public final class Archive {
 
     /**
      * Selects the ids of which the service lacks the copy of this time, with a later copy if it has one. One statement,
-     * because a row moves from the outbox to the archive. It reads the outbox only if it must. A message without a time,
-     * or with one that a peer has rounded, matches any copy.
+     * because a row moves from the outbox to the archive. It reads the outbox only if it must. A message without a time
+     * matches any copy. A peer may have rounded a time to milliseconds or to seconds.
      */
     private static final String UNKNOWN = """
         with absent as materialized (
             select k.id from unnest(?::text[], ?::bigint[]) k (id, micros)
              where (select true from {schema}.archive a
                      where a.message_id = k.id
-                       and (k.micros %% 1000 = 0 or a.time = timestamptz 'epoch' + k.micros * interval '1 microsecond') limit 1) is null)
+                       and (a.time = timestamptz 'epoch' + k.micros * interval '1 microsecond' or k.micros = 0
+                            or k.micros %% 1000 = 0 and abs(extract(epoch from a.time) * 1e6 - k.micros)
+                                                        < case when k.micros %% 1000000 = 0 then 1e6 else 1e3 end)
+                     limit 1) is null)
         select u.id, later.*
           from (select id from absent except select message_id from {schema}.outbox where exists (select from absent)) u
           left join lateral (select type, subject, %s from {schema}.archive where message_id = u.id limit 1) later on true""".formatted(markIn("content_type"));
