@@ -1,6 +1,8 @@
 package dev.tidings.rabbitmq;
 
 import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.BuiltinExchangeType;
+import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.tidings.internal.ports.KnownTopology;
@@ -8,6 +10,9 @@ import dev.tidings.internal.ports.KnownTopology.Kind;
 import dev.tidings.internal.ports.KnownTopology.Part;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +29,7 @@ final class LostParts {
     private final KnownTopology known;
     private final TopologyMode mode;
     private @Nullable Long lostAt;
+    private @Nullable LocalDate declaredOn;
     private boolean isMarkerChecked;
     private boolean isMarkerRefused;
     private boolean hasLoggedRefusal;
@@ -40,7 +46,7 @@ final class LostParts {
     /** Precedes the declaration of a part. */
     void lookFor(Connection connection, TopologyPart wanted) throws IOException, TimeoutException {
         var part = partOf(wanted);
-        if (part == null || !known.expects(part) || !isMissing(ask(connection, wanted, false))) return;
+        if (part == null || !known.expects(part) || !isMissing(ask(connection, wanted::verify))) return;
         known.missed(part, mode == TopologyMode.DECLARE && !wanted.isOnlyVerified());
     }
 
@@ -64,18 +70,44 @@ final class LostParts {
     void keepMarker(Connection connection) throws IOException, TimeoutException {
         var marker = known.marker();
         if (marker == null || mode != TopologyMode.DECLARE) return;
-        var exchange = new TopologyPart.Exchange(marker.name());
+        var today = known.today();
+        var lastSeen = known.lastSeen(marker);
         if (!isMarkerChecked) {
             if (isMarkerRefused && lostAt != null) known.cannotTell(Duration.ofNanos(System.nanoTime() - lostAt));
-            else if (known.expects(marker) && isMissing(ask(connection, exchange, false))) known.missed(marker, true);
+            else if (known.expects(marker) && lacksAll(connection, marker, today, lastSeen)) known.missed(marker, true);
             isMarkerChecked = true;
             isMarkerRefused = false;
             lostAt = null;
         }
-        if (isMarkerRefused || !known.isMarkerDue()) return;
-        var refusal = ask(connection, exchange, true);
-        if (refusal == null) known.found(marker);
-        else refused(marker, refusal);
+        if (isMarkerRefused || known.isHolding() || (!known.isMarkerDue() && today.equals(declaredOn))) return;
+        var refusal = ask(connection, channel -> declareInternal(channel, nameOf(marker, today)));
+        if (refusal != null) {
+            refused(marker, refusal);
+            return;
+        }
+        known.found(marker);
+        declaredOn = today;
+        for (var day : List.of(today.minusDays(2), lastSeen, lastSeen.minusDays(1)))
+            if (day.isBefore(today.minusDays(1)))
+                ask(connection, channel -> channel.exchangeDelete(nameOf(marker, day)));
+    }
+
+    /** An older export of the broker's definitions must not bring the marker back. So each day has its own. */
+    private static String nameOf(Part marker, LocalDate day) {
+        return marker.name() + "." + day;
+    }
+
+    /** The command line tools leave an internal exchange out of an export. */
+    private static void declareInternal(Channel channel, String name) throws IOException {
+        channel.exchangeDeclare(name, BuiltinExchangeType.TOPIC, true, false, true, null);
+    }
+
+    /** Other instances may have run since the last sight, and that may have been just after midnight. */
+    private static boolean lacksAll(Connection connection, Part marker, LocalDate today, LocalDate lastSeen)
+            throws IOException, TimeoutException {
+        for (var day : new LinkedHashSet<>(List.of(lastSeen, today, today.minusDays(1), lastSeen.minusDays(1))))
+            if (!isMissing(ask(connection, new TopologyPart.Exchange(nameOf(marker, day))::verify))) return false;
+        return true;
     }
 
     private void refused(Part marker, Refusal refusal) {
@@ -93,7 +125,11 @@ final class LostParts {
     /** @return nanoseconds; {@link Long#MAX_VALUE} for never */
     long untilMarker() {
         if (mode != TopologyMode.DECLARE || isMarkerRefused) return Long.MAX_VALUE;
-        return known.isHolding() || known.isMarkerDue() ? known.untilRelease() : Long.MAX_VALUE;
+        return known.isHolding() || known.isMarkerDue() ? known.untilRelease() : untilNextDay();
+    }
+
+    private long untilNextDay() {
+        return declaredOn == null ? Long.MAX_VALUE : known.untilEndOf(declaredOn);
     }
 
     void connectionLost() {
@@ -105,12 +141,14 @@ final class LostParts {
         return refusal != null && refusal.code() == AMQP.NOT_FOUND && !RabbitQueueAdmin.isOutage(refusal);
     }
 
-    /** Returns null if the broker has the part afterwards. */
-    private static @Nullable Refusal ask(Connection connection, TopologyPart part, boolean declares)
-            throws IOException, TimeoutException {
+    private interface Request {
+        void on(Channel channel) throws IOException;
+    }
+
+    /** Returns null if the broker agrees. */
+    private static @Nullable Refusal ask(Connection connection, Request request) throws IOException, TimeoutException {
         try (var channel = Channels.open(connection)) {
-            if (declares) part.declare(channel);
-            else part.verify(channel);
+            request.on(channel);
             return null;
         } catch (IOException | ShutdownSignalException e) {
             var refusal = Refusal.of(e);

@@ -1,8 +1,10 @@
 package dev.tidings.e2e.change;
 
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.BrokerStatus;
 import dev.tidings.Subscription;
@@ -20,6 +22,7 @@ import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
 import java.io.IOException;
 import java.net.URI;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -257,6 +260,62 @@ class EmptyBrokerTest {
             stopped.startAgain();
 
             assertThat(Bank.awaitTrouble(stopped.tidings, "topology-lost")).contains("this queue");
+        }
+
+        @Test
+        @Tag("faults")
+        void an_export_of_definitions_lacks_the_marker() throws IOException {
+            new Service("till");
+            await().until(() -> !markers().isEmpty());
+
+            assertThat(node.ctl("export_definitions", "-"))
+                    .contains(bank.name)
+                    .doesNotContain("tidings.marker.urn:test:till");
+        }
+
+        @Test
+        @Tag("release-large")
+        void the_marker_of_an_old_export_does_not_hide_the_loss() throws Exception {
+            var stopped = stoppedWithMarkerOf(LocalDate.now(UTC).minusDays(9));
+
+            stopped.startAgain();
+
+            assertThat(Bank.awaitTrouble(stopped.tidings, "topology-lost")).contains("this queue");
+        }
+
+        @Test
+        @Tag("release-large")
+        void a_service_that_has_rested_for_days_finds_its_marker_and_replaces_it() throws Exception {
+            var day = LocalDate.now(UTC).minusDays(9);
+            var stopped = stoppedWithMarkerOf(day);
+            bank.execute("update {schema}_stopped.service_topology set seen_at = '" + day + " 12:00Z'");
+
+            stopped.startAgain();
+
+            assertThat(stopped.isHolding()).isFalse();
+            await().untilAsserted(() ->
+                    assertThat(markers()).singleElement().asString().doesNotEndWith(day.toString()));
+        }
+
+        private Service stoppedWithMarkerOf(LocalDate day) throws Exception {
+            var stopped = new Service("stopped");
+            await().until(() -> bank.countIn("stopped", "service_topology where kind = 'marker'") == 1);
+            stopped.tidings.close();
+            var factory = new ConnectionFactory();
+            factory.setUri("amqp://guest:guest@127.0.0.1:" + node.port() + "/" + bank.name);
+            try (var connection = factory.newConnection()) {
+                var channel = connection.createChannel();
+                for (var each : markers()) channel.exchangeDelete(each);
+                channel.exchangeDeclare("tidings.marker.urn:test:stopped." + day, "topic", true, false, true, null);
+            }
+            return stopped;
+        }
+
+        private List<String> markers() {
+            return node.ctl("list_exchanges", "-p", bank.name, "name")
+                    .lines()
+                    .filter(each -> each.startsWith("tidings.marker."))
+                    .toList();
         }
     }
 

@@ -1,9 +1,12 @@
 package dev.tidings.internal.ports;
 
+import static java.time.ZoneOffset.UTC;
+
 import dev.tidings.BrokerStatus;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -82,6 +85,21 @@ public final class KnownTopology {
     /** Returns null if the engine has not begun. */
     public synchronized @Nullable Part marker() {
         return marker;
+    }
+
+    public LocalDate today() {
+        return LocalDate.ofInstant(environment.now(), UTC);
+    }
+
+    /** Returns today for an unknown part. */
+    public synchronized LocalDate lastSeen(Part part) {
+        return LocalDate.ofInstant(seen.getOrDefault(part, environment.now()), UTC);
+    }
+
+    /** Returns nanoseconds; 0 for a past day. */
+    public long untilEndOf(LocalDate day) {
+        var end = day.plusDays(1).atStartOfDay(UTC).toInstant();
+        return Math.max(0, Duration.between(environment.now(), end).toNanos());
     }
 
     /** Returns whether the adapter must look for a part before it declares it. */
