@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.tidings.Tidings;
+import dev.tidings.e2e.Warnings;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.spi.OutgoingMessage;
@@ -82,6 +83,19 @@ class LateCopyTest {
             assertThat(last.values()).containsOnly(2);
             stalling.close();
         }
+    }
+
+    @RegisterExtension
+    final Warnings warnings = new Warnings();
+
+    @Test
+    void another_instance_warns_of_the_copies_of_a_killed_one() {
+        bank.execute(
+                "insert into {schema}.outbox_relay (owner, expires_at) values ('killed', now() - interval '2 min')");
+
+        bank.start();
+
+        await().until(() -> warnings.lines().stream().anyMatch(line -> line.contains("shutdown, owner=killed;")));
     }
 
     @Test

@@ -17,9 +17,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Leases on lanes, by the database's clock. */
 public final class PostgresLanes implements Lanes {
+
+    private static final Logger log = LoggerFactory.getLogger(PostgresLanes.class);
 
     /**
      * Extends only leases that have not ended. Another instance may take a lane as soon as its lease ends. The select sees
@@ -32,13 +36,14 @@ public final class PostgresLanes implements Lanes {
             on conflict (owner) do update set expires_at = excluded.expires_at, shares = excluded.shares
             returning owner, shares),
         gone as (
-            delete from {schema}.outbox_relay where expires_at < clock_timestamp() - interval '1 minute'),
+            delete from {schema}.outbox_relay where expires_at < clock_timestamp() - interval '1 minute' returning owner),
         held as (
             update {schema}.outbox_lane set expires_at = clock_timestamp() + ? * interval '1 ms'
              where owner = ? and expires_at > clock_timestamp()
             returning lane, epoch)
         select alive.others + 1 as owners, alive.shares, alive.has_old_relay, held.lane, held.epoch,
                {server} as server, pg_postmaster_start_time() as started_at,
+               (select string_agg(gone.owner, ', ') from gone where gone.owner <> me.owner) as gone,
                exists (select from {schema}.outbox_lane l
                         where l.lane = 0 and l.owner <> me.owner and l.expires_at > clock_timestamp()) as stands_by
           from me
@@ -122,6 +127,7 @@ public final class PostgresLanes implements Lanes {
         try (var rows = statement.executeQuery()) {
             while (rows.next()) {
                 owners = rows.getInt("owners");
+                if (rows.isFirst()) reportGone(rows.getString("gone"));
                 if (rows.isFirst())
                     reservingOn = rows.getBoolean("has_old_relay")
                             ? null
@@ -133,6 +139,15 @@ public final class PostgresLanes implements Lanes {
             }
         }
         return new Share(new Renewal(held, owners), share);
+    }
+
+    /** No broker can refuse the bytes that a dead sender has left in the network. */
+    private static void reportGone(@Nullable String owners) {
+        if (owners != null)
+            log.warn(
+                    "instance has vanished without a shutdown, owner={}; its unconfirmed messages are sent again. A consumer"
+                            + " without an inbox may get such a copy after later messages of its subject",
+                    owners);
     }
 
     @Override
