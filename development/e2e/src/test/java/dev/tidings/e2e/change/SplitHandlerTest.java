@@ -189,6 +189,30 @@ class SplitHandlerTest {
         }
 
         @Test
+        @Tag("faults")
+        void a_rollback_lets_no_event_overtake_one_that_waits_for_the_slower_part() {
+            bank.start(whole).close();
+            var named = mails.formerly(bank.queue("whole"));
+            var first = bank.start(books, named);
+            bank.awaitMoved();
+            first.close();
+            bank.store.pauses().pause(bank.queue("mails"), "the mail server is down");
+            var split = bank.start(books, named);
+            bank.publish(5);
+            bank.awaitEachOnce();
+            split.close();
+            bank.store.pauses().resume(bank.queue("mails"));
+            bank.publish(5);
+
+            bank.start(whole);
+            bank.awaitMoved();
+
+            await().until(() -> bank.count("unhandled where reason = 'partly-handled'") == 5);
+            assertThat(mailed()).isEmpty();
+            assertThat(warnings.lines()).anyMatch(line -> line.contains("takes several backlogs in turn"));
+        }
+
+        @Test
         @Tag("release-large")
         void a_removed_part_is_left_over_and_its_sibling_does_not_take_its_events() {
             bank.start(whole).close();

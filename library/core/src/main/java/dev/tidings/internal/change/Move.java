@@ -11,8 +11,10 @@ import dev.tidings.internal.ports.ServicePast.Recorded;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -190,12 +192,39 @@ final class Move {
 
     /** A queue may need several passes. A new one begins when the broker has taken the last one's consumer off. */
     private boolean drain(Set<String> names, Differences differences) {
-        for (var queue : names)
+        for (var queue : longestFirst(names, differences))
             for (int passes = 1; !drain(queue, differences); passes++) {
                 if (passes == MOST_PASSES) return false;
                 rest(IN_FLIGHT);
             }
         return true;
+    }
+
+    /** The parts of a split get the same messages. So the longest backlog begins with the oldest, and has all others. */
+    private List<String> longestFirst(Set<String> names, Differences differences) {
+        if (names.size() < 2) return List.copyOf(names);
+        var waiting = new TreeMap<String, Long>();
+        for (var queue : names) waiting.put(queue, queues.depthOf(queue).waiting());
+        warnOfMergedOrder(names.stream().filter(queue -> waiting.get(queue) > 0).toList(), differences);
+        return waiting.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void warnOfMergedOrder(List<String> backlogs, Differences differences) {
+        parts.inlets().forEach((heir, inlet) -> {
+            var merged = backlogs.stream()
+                    .filter(queue -> Route.queuesOf(Heirs.of(queue, differences).routes())
+                            .contains(heir))
+                    .toList();
+            if (inlet.isOrdered() && merged.size() > 1)
+                log.warn(
+                        "ordered queue takes several backlogs in turn, queue={} from={}; messages that waited in"
+                                + " different queues may change their order",
+                        heir,
+                        merged);
+        });
     }
 
     /** Returns whether each message that the queue has now is settled. */
