@@ -208,8 +208,8 @@ public final class Relay {
         long lanes = 0;
         for (var each : messages) lanes |= UnreadLanes.of(Reservation.lane(each));
         boolean hurries = pressure.isOn() && Pressure.isUrgent(messages);
-        if (hurries) rests.hurry();
         long elsewhere = wakeFor(lanes);
+        if (hurries) hurry();
         if (elsewhere != 0) signal.sendForLanes(hurries ? UnreadLanes.ALL : elsewhere);
     }
 
@@ -231,6 +231,10 @@ public final class Relay {
 
     private void wakeHere() {
         unread.addAll();
+        hurry();
+    }
+
+    private void hurry() {
         rests.hurry();
         task.wake();
     }
