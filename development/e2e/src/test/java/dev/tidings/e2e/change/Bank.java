@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.EventClass;
 import dev.tidings.Message;
@@ -13,27 +12,21 @@ import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
-import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.Patience;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A service whose versions a test deploys, with a publisher. Its events are numbered, and belong to five accounts. */
 final class Bank implements AfterEachCallback {
-    private static @Nullable EmbeddedDatabase database;
-
     final String name = "bank_" + UUID.randomUUID().toString().substring(0, 8);
     final HikariDataSource pool = newPool();
     final PostgresStore store = PostgresStore.of(pool, name).migrate();
@@ -59,21 +52,9 @@ final class Bank implements AfterEachCallback {
         publisher = started(builder().source("urn:test:till"));
     }
 
-    /** The server ends with the JVM. */
-    private static synchronized HikariDataSource newPool() {
-        if (database == null) {
-            database = EmbeddedDatabase.at(Path.of("target", "bank-" + UUID.randomUUID()))
-                    .programs(SharedPrograms.POSTGRESQL)
-                    .port(0)
-                    .start();
-            Runtime.getRuntime().addShutdownHook(new Thread(database::close));
-        }
-        var config = new HikariConfig();
-        config.setJdbcUrl(database.jdbcUrl());
-        config.setUsername(database.user());
-        config.setPassword(database.password());
+    private static HikariDataSource newPool() {
+        var config = SharedDatabase.poolOf(30);
         config.setMinimumIdle(1);
-        config.setMaximumPoolSize(30);
         return new HikariDataSource(config);
     }
 

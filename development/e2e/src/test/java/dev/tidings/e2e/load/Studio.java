@@ -1,19 +1,16 @@
 package dev.tidings.e2e.load;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.EventClass;
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.Transaction;
+import dev.tidings.e2e.change.SharedDatabase;
 import dev.tidings.e2e.change.Transport;
-import dev.tidings.embedded.EmbeddedDatabase;
-import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.spi.Broker;
 import dev.tidings.testkit.Patience;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -22,7 +19,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.jdbc.datasource.AbstractDataSource;
@@ -32,8 +28,6 @@ final class Studio implements AfterEachCallback {
 
     /** HikariCP's default. */
     static final int USUAL_POOL = 10;
-
-    private static @Nullable EmbeddedDatabase database;
 
     final String name = "studio_" + UUID.randomUUID().toString().substring(0, 8);
     final String videos = name + ".videos";
@@ -98,21 +92,8 @@ final class Studio implements AfterEachCallback {
         return new Instance(tidings, broker);
     }
 
-    /** The server ends with the JVM. */
-    private static synchronized HikariDataSource newPool(int connections) {
-        if (database == null) {
-            database = EmbeddedDatabase.at(Path.of("target", "studio-" + UUID.randomUUID()))
-                    .programs(SharedPrograms.POSTGRESQL)
-                    .port(0)
-                    .start();
-            Runtime.getRuntime().addShutdownHook(new Thread(database::close));
-        }
-        var config = new HikariConfig();
-        config.setJdbcUrl(database.jdbcUrl());
-        config.setUsername(database.user());
-        config.setPassword(database.password());
-        config.setMaximumPoolSize(connections);
-        return new HikariDataSource(config);
+    private static HikariDataSource newPool(int connections) {
+        return new HikariDataSource(SharedDatabase.poolOf(connections));
     }
 
     static void readRow(Transaction tx) throws SQLException {
