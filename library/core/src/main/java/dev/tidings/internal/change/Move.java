@@ -205,7 +205,11 @@ final class Move {
         if (names.size() < 2) return List.copyOf(names);
         var waiting = new TreeMap<String, Long>();
         for (var queue : names) waiting.put(queue, queues.depthOf(queue).waiting());
-        warnOfMergedOrder(names.stream().filter(queue -> waiting.get(queue) > 0).toList(), differences);
+        warnOfMergedOrder(
+                names.stream()
+                        .filter(queue -> waiting.getOrDefault(queue, 0L) > 0)
+                        .toList(),
+                differences);
         return waiting.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .map(Map.Entry::getKey)
