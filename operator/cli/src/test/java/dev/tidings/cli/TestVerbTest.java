@@ -30,6 +30,7 @@ class TestVerbTest {
     private static final String NGINX = "usr/sbin/nginx";
     private static final String CHROMIUM = "bin/chromium";
     private static final String GRADLE = "bin/gradle";
+    private static final String NODE = "bin/node";
 
     private ScriptCheckout checkout;
 
@@ -40,6 +41,8 @@ class TestVerbTest {
         for (var server : List.of(
                 RABBITMQ, POSTGRESQL, PGBOUNCER, PROMETHEUS, "bin/alertmanager", NGINX, CHROMIUM, "bin/chromedriver"))
             checkout.write(server, "");
+        checkout.write(NODE, "");
+        checkout.write("bin/npm", "");
         checkout.write(GRADLE, "#!/bin/sh\necho 'Gradle 9.3.1'");
     }
 
@@ -100,6 +103,7 @@ class TestVerbTest {
         PROMETHEUS + ", Prometheus, none | prometheus",
         NGINX + ", nginx, none | nginx",
         CHROMIUM + ", Chromium, none | chromium",
+        NODE + ", Node.js, none | nodejs",
         GRADLE + ", Gradle, none | gradle"
     })
     void a_missing_server_is_named_and_fails_only_in_ci(String file, String server, String excluded) throws Exception {
