@@ -10,9 +10,13 @@ import dev.tidings.internal.ports.KnownTopology.Kind;
 import dev.tidings.internal.ports.KnownTopology.Part;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.LocalDate;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,10 +30,16 @@ final class LostParts {
 
     private static final Logger log = LoggerFactory.getLogger(RabbitBroker.class);
 
+    /** An export of the broker's definitions must not bring the marker back. So each period has its own. */
+    private static final Duration PERIOD = Duration.ofMinutes(10);
+
+    private static final DateTimeFormatter SUFFIX =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmm").withZone(ZoneOffset.UTC);
+
     private final KnownTopology known;
     private final TopologyMode mode;
     private @Nullable Long lostAt;
-    private @Nullable LocalDate declaredOn;
+    private @Nullable Long declaredIn;
     private boolean isMarkerChecked;
     private boolean isMarkerRefused;
     private boolean hasLoggedRefusal;
@@ -46,23 +56,23 @@ final class LostParts {
     /** Precedes the declaration of a part. */
     void lookFor(Connection connection, TopologyPart wanted) throws IOException, TimeoutException {
         var part = partOf(wanted);
-        if (part == null || !known.expects(part) || !isMissing(ask(connection, wanted::verify))) return;
+        if (part.kind() == Kind.BINDING || !known.expects(part) || !isMissing(ask(connection, wanted::verify))) return;
         known.missed(part, mode == TopologyMode.DECLARE && !wanted.isOnlyVerified());
     }
 
     void found(TopologyPart declared) {
         var part = partOf(declared);
-        if (part != null) known.found(part);
+        if (part.kind() != Kind.BINDING || mode == TopologyMode.DECLARE) known.found(part);
     }
 
-    private static @Nullable Part partOf(TopologyPart part) {
+    private static Part partOf(TopologyPart part) {
         return switch (part) {
             case TopologyPart.Exchange(var name) -> new Part(Kind.EXCHANGE, name);
             case ExistingParts.Exchange(var name) -> new Part(Kind.EXCHANGE, name);
             case TopologyPart.Queue(var name, var ordered) -> new Part(Kind.QUEUE, name);
             case ExistingParts.Queue(var name, var ordered) -> new Part(Kind.QUEUE, name);
-            case TopologyPart.Bound bound -> null;
-            case ExistingParts.WildcardBinding bound -> null;
+            case TopologyPart.Bound(var binding) -> Part.of(binding);
+            case ExistingParts.WildcardBinding(var binding) -> Part.of(binding);
         };
     }
 
@@ -70,31 +80,47 @@ final class LostParts {
     void keepMarker(Connection connection) throws IOException, TimeoutException {
         var marker = known.marker();
         if (marker == null || mode != TopologyMode.DECLARE) return;
-        var today = known.today();
-        var lastSeen = known.lastSeen(marker);
+        long current = currentPeriod();
+        long lastSeen = periodOf(known.lastSeen(marker));
         if (!isMarkerChecked) {
             if (isMarkerRefused && lostAt != null) known.cannotTell(Duration.ofNanos(System.nanoTime() - lostAt));
-            else if (known.expects(marker) && lacksAll(connection, marker, today, lastSeen)) known.missed(marker, true);
+            else if (known.expects(marker) && lacksAll(connection, marker, lastSeen)) known.missed(marker, true);
             isMarkerChecked = true;
             isMarkerRefused = false;
             lostAt = null;
         }
-        if (isMarkerRefused || known.isHolding() || (!known.isMarkerDue() && today.equals(declaredOn))) return;
-        var refusal = ask(connection, channel -> declareInternal(channel, nameOf(marker, today)));
+        if (isMarkerRefused || known.isHolding() || (!known.isMarkerDue() && Objects.equals(declaredIn, current)))
+            return;
+        var refusal = ask(connection, channel -> declareInternal(channel, nameOf(marker, current)));
         if (refusal != null) {
             refused(marker, refusal);
             return;
         }
         known.found(marker);
-        declaredOn = today;
-        for (var day : List.of(today.minusDays(2), lastSeen, lastSeen.minusDays(1)))
-            if (day.isBefore(today.minusDays(1)))
-                ask(connection, channel -> channel.exchangeDelete(nameOf(marker, day)));
+        var former = new TreeSet<>(List.of(current - 2, lastSeen - 1, lastSeen, lastSeen + 1));
+        if (declaredIn != null) former.addAll(List.of(declaredIn - 1, declaredIn));
+        declaredIn = current;
+        for (long period : former.headSet(current - 1))
+            ask(connection, channel -> channel.exchangeDelete(nameOf(marker, period)));
     }
 
-    /** An older export of the broker's definitions must not bring the marker back. So each day has its own. */
-    private static String nameOf(Part marker, LocalDate day) {
-        return marker.name() + "." + day;
+    /** While the store does not answer, the marker stays where the next start will look for it. */
+    private long currentPeriod() {
+        var writtenAt = known.writtenAt();
+        long now = periodOf(known.now());
+        return writtenAt == null ? now : Math.min(now, periodOf(writtenAt) + 1);
+    }
+
+    private static long periodOf(Instant time) {
+        return time.getEpochSecond() / PERIOD.toSeconds();
+    }
+
+    private static Instant startOf(long period) {
+        return Instant.ofEpochSecond(period * PERIOD.toSeconds());
+    }
+
+    private static String nameOf(Part marker, long period) {
+        return marker.name() + "." + SUFFIX.format(startOf(period));
     }
 
     /** The command line tools leave an internal exchange out of an export. */
@@ -102,11 +128,13 @@ final class LostParts {
         channel.exchangeDeclare(name, BuiltinExchangeType.TOPIC, true, false, true, null);
     }
 
-    /** Other instances may have run since the last sight, and that may have been just after midnight. */
-    private static boolean lacksAll(Connection connection, Part marker, LocalDate today, LocalDate lastSeen)
-            throws IOException, TimeoutException {
-        for (var day : new LinkedHashSet<>(List.of(lastSeen, today, today.minusDays(1), lastSeen.minusDays(1))))
-            if (!isMissing(ask(connection, new TopologyPart.Exchange(nameOf(marker, day))::verify))) return false;
+    /** Other instances may have run since the last sight, and that may have been just after the end of a period. */
+    private boolean lacksAll(Connection connection, Part marker, long lastSeen) throws IOException, TimeoutException {
+        long now = periodOf(known.now());
+        var periods = new LinkedHashSet<>(List.of(lastSeen, now, now - 1, lastSeen - 1, lastSeen + 1));
+        if (declaredIn != null) periods.add(declaredIn);
+        for (long period : periods)
+            if (!isMissing(ask(connection, new TopologyPart.Exchange(nameOf(marker, period))::verify))) return false;
         return true;
     }
 
@@ -125,11 +153,13 @@ final class LostParts {
     /** @return nanoseconds; {@link Long#MAX_VALUE} for never */
     long untilMarker() {
         if (mode != TopologyMode.DECLARE || isMarkerRefused) return Long.MAX_VALUE;
-        return known.isHolding() || known.isMarkerDue() ? known.untilRelease() : untilNextDay();
+        return known.isHolding() || known.isMarkerDue() ? known.untilRelease() : untilNextPeriod();
     }
 
-    private long untilNextDay() {
-        return declaredOn == null ? Long.MAX_VALUE : known.untilEndOf(declaredOn);
+    private long untilNextPeriod() {
+        if (declaredIn == null) return Long.MAX_VALUE;
+        var now = known.now();
+        return Duration.between(now, startOf(periodOf(now) + 1)).toNanos();
     }
 
     void connectionLost() {

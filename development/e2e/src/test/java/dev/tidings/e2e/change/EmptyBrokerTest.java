@@ -1,6 +1,7 @@
 package dev.tidings.e2e.change;
 
 import static java.time.ZoneOffset.UTC;
+import static java.time.temporal.ChronoUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +23,7 @@ import dev.tidings.torture.proxy.FaultProxy;
 import dev.tidings.torture.proxy.Protocol;
 import java.io.IOException;
 import java.net.URI;
-import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -275,8 +276,9 @@ class EmptyBrokerTest {
 
         @Test
         @Tag("release-large")
-        void the_marker_of_an_old_export_does_not_hide_the_loss() throws Exception {
-            var stopped = stoppedWithMarkerOf(LocalDate.now(UTC).minusDays(9));
+        void the_marker_of_an_export_of_the_last_hour_does_not_hide_the_loss() throws Exception {
+            var stopped = stoppedWithMarkerOf(
+                    LocalDateTime.now(UTC).truncatedTo(HOURS).minusHours(1));
 
             stopped.startAgain();
 
@@ -286,18 +288,22 @@ class EmptyBrokerTest {
         @Test
         @Tag("release-large")
         void a_service_that_has_rested_for_days_finds_its_marker_and_replaces_it() throws Exception {
-            var day = LocalDate.now(UTC).minusDays(9);
+            var day = LocalDateTime.now(UTC).truncatedTo(HOURS).minusDays(9);
             var stopped = stoppedWithMarkerOf(day);
-            bank.execute("update {schema}_stopped.service_topology set seen_at = '" + day + " 12:00Z'");
+            bank.execute("update {schema}_stopped.service_topology set seen_at = '" + day + "Z'");
 
             stopped.startAgain();
 
             assertThat(stopped.isHolding()).isFalse();
             await().untilAsserted(() ->
-                    assertThat(markers()).singleElement().asString().doesNotEndWith(day.toString()));
+                    assertThat(markers()).singleElement().asString().doesNotEndWith(suffixOf(day)));
         }
 
-        private Service stoppedWithMarkerOf(LocalDate day) throws Exception {
+        private static String suffixOf(LocalDateTime time) {
+            return time.toString().replaceAll("[-:]", "");
+        }
+
+        private Service stoppedWithMarkerOf(LocalDateTime time) throws Exception {
             var stopped = new Service("stopped");
             await().until(() -> bank.countIn("stopped", "service_topology where kind = 'marker'") == 1);
             stopped.tidings.close();
@@ -306,7 +312,8 @@ class EmptyBrokerTest {
             try (var connection = factory.newConnection()) {
                 var channel = connection.createChannel();
                 for (var each : markers()) channel.exchangeDelete(each);
-                channel.exchangeDeclare("tidings.marker.urn:test:stopped." + day, "topic", true, false, true, null);
+                channel.exchangeDeclare(
+                        "tidings.marker.urn:test:stopped." + suffixOf(time), "topic", true, false, true, null);
             }
             return stopped;
         }

@@ -118,6 +118,7 @@ public final class TopologyWatch implements Chore {
         boolean isDue = isLast || environment.nanoTime() - writtenAt > RENEWAL.toNanos();
         if (records != null && (isDue || !lost.isEmpty() || !written.keySet().equals(present.keySet()))) {
             if (!present.isEmpty() || !lost.isEmpty()) records.write(broker.system(), present, lost, now);
+            topology.written();
             written = present;
             writtenAt = environment.nanoTime();
             unrecorded.clear();

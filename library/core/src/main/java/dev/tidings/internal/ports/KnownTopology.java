@@ -1,12 +1,10 @@
 package dev.tidings.internal.ports;
 
-import static java.time.ZoneOffset.UTC;
-
 import dev.tidings.BrokerStatus;
 import dev.tidings.spi.Environment;
+import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,6 +36,7 @@ public final class KnownTopology {
     private final Map<Part, Instant> emptied = new HashMap<>();
     private final Map<Part, Instant> lost = new HashMap<>();
     private @Nullable Part marker;
+    private @Nullable Instant writtenAt;
     private boolean isRead;
     private Runnable whenNews = () -> {};
     private volatile @Nullable Hold hold;
@@ -45,6 +44,8 @@ public final class KnownTopology {
     public enum Kind {
         QUEUE,
         EXCHANGE,
+        /** Only those that Tidings declares. The name has the queue, the exchange and the pattern. */
+        BINDING,
         /**
          * An exchange that only this service declares, and only after a hold. So it shows an empty broker even if
          * another service has been there first.
@@ -52,7 +53,12 @@ public final class KnownTopology {
         MARKER
     }
 
-    public record Part(Kind kind, String name) {}
+    public record Part(Kind kind, String name) {
+
+        public static Part of(Topology.Binding binding) {
+            return new Part(Kind.BINDING, String.join(" ", binding.queue(), binding.exchange(), binding.pattern()));
+        }
+    }
 
     /** @param isOutage false if only the outbox waits: at the start, and on a mere suspicion */
     private record Hold(long until, boolean isOutage, String reason) {}
@@ -87,24 +93,32 @@ public final class KnownTopology {
         return marker;
     }
 
-    public LocalDate today() {
-        return LocalDate.ofInstant(environment.now(), UTC);
+    public Instant now() {
+        return environment.now();
     }
 
-    /** Returns today for an unknown part. */
-    public synchronized LocalDate lastSeen(Part part) {
-        return LocalDate.ofInstant(seen.getOrDefault(part, environment.now()), UTC);
+    /** Returns the present for an unknown part. */
+    public synchronized Instant lastSeen(Part part) {
+        return seen.getOrDefault(part, environment.now());
     }
 
-    /** Returns nanoseconds; 0 for a past day. */
-    public long untilEndOf(LocalDate day) {
-        var end = day.plusDays(1).atStartOfDay(UTC).toInstant();
-        return Math.max(0, Duration.between(environment.now(), end).toNanos());
+    /** Notes that the store has the times of the parts up to now. */
+    public synchronized void written() {
+        writtenAt = environment.now();
+    }
+
+    /** Returns when the store last got the times. The next start knows of no later one. Null if it never did. */
+    public synchronized @Nullable Instant writtenAt() {
+        return writtenAt;
     }
 
     /** Returns whether the adapter must look for a part before it declares it. */
     public synchronized boolean expects(Part part) {
         return marker != null && (seen.containsKey(part) || !isRead);
+    }
+
+    public synchronized boolean isPresent(Part part) {
+        return present.contains(part);
     }
 
     /** Returns whether the marker is missing, and may be declared now. */
@@ -136,9 +150,15 @@ public final class KnownTopology {
             seen.forEach((other, time) -> {
                 if (other.kind() == Kind.QUEUE) emptied.put(other, time);
             });
-        if (comesBack && part.kind() != Kind.QUEUE)
+        if (comesBack && (part.kind() == Kind.EXCHANGE || part.kind() == Kind.MARKER))
             hold(HOLD, wasPresent, part.kind() == Kind.MARKER ? EMPTY : "the broker lacks " + part.name());
         whenNews.run();
+    }
+
+    /** Forgets a part that Tidings removes itself. */
+    public synchronized void forget(Part part) {
+        seen.remove(part);
+        present.remove(part);
     }
 
     /** Notes an outage after which the adapter cannot look for the marker. Subscribers pause as long as it has lasted. */
@@ -186,7 +206,10 @@ public final class KnownTopology {
     public synchronized Map<Part, Instant> present(boolean isConnected) {
         var now = environment.now();
         var times = new HashMap<Part, Instant>();
-        for (var part : present) times.put(part, seen.merge(part, now, (last, next) -> isConnected ? next : last));
+        for (var part : present) {
+            boolean isRenewed = isConnected && part.kind() != Kind.BINDING; // no connection notices its removal
+            times.put(part, seen.merge(part, now, (last, next) -> isRenewed ? next : last));
+        }
         return times;
     }
 

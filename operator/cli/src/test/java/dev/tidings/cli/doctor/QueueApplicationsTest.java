@@ -5,11 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.tidings.EventType;
+import dev.tidings.Subscription;
+import dev.tidings.Tidings;
 import dev.tidings.cli.Operator;
 import dev.tidings.cli.Parts;
+import dev.tidings.json.CloudEventsJson;
+import dev.tidings.postgres.PostgresStore;
+import dev.tidings.rabbitmq.RabbitBroker;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.testkit.rabbit.RabbitNode;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -145,6 +153,37 @@ class QueueApplicationsTest {
                                 .singleElement()
                                 .asString()
                                 .contains("queue resting.queue: policy resting"));
+    }
+
+    @EventType("stock.changed")
+    record StockChanged(int count) {}
+
+    @Test
+    @ExtendWith(Parts.Extension.class)
+    void a_binding_that_a_person_has_removed_is_named(Parts parts) throws Exception {
+        var schema = parts.freshSchema();
+        var operator = parts.atDatabase().with("TIDINGS_BROKER_URI", node.uri().toString());
+        Supplier<List<String>> missing =
+                () -> operator.doctor("--schema", schema, "--management", "http://127.0.0.1:" + PORT)
+                        .findings("binding-missing");
+        try (var tidings = Tidings.builder()
+                .source("urn:test:stock")
+                .broker(RabbitBroker.builder(node.uri()).build())
+                .format(CloudEventsJson.format())
+                .store(PostgresStore.of(parts.dataSource(), schema))
+                .subscribe(Subscription.of("stock.queue").on(StockChanged.class, (message, tx) -> {}))
+                .build()) {
+            tidings.start();
+        }
+        assertThat(missing.get()).isEmpty();
+
+        consuming("operator", "other.queue").queueUnbind("stock.queue", "stock.events", "stock.changed");
+
+        assertThat(missing.get())
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "error binding-missing binding stock.queue stock.events stock.changed: somebody has removed");
     }
 
     @Test

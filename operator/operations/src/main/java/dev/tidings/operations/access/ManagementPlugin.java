@@ -1,9 +1,12 @@
 package dev.tidings.operations.access;
 
 import dev.tidings.internal.text.KeyPattern;
+import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,6 +68,15 @@ public final class ManagementPlugin {
                 bound.add(binding.path("destination_type").asString("").equals("exchange") ? name + "/" : name);
         }
         return bound;
+    }
+
+    /** Returns the bindings of a queue; none if it does not exist. One of them is always that of the default exchange. */
+    public List<Topology.Binding> bindingsOf(String queue) throws UnreachableException {
+        var bindings = new ArrayList<Topology.Binding>();
+        for (var each : ask("/api/queues/" + encoded(access.vhost()) + "/" + encoded(queue) + "/bindings"))
+            bindings.add(new Topology.Binding(
+                    each.path("source").asString(""), each.path("routing_key").asString(""), queue));
+        return bindings;
     }
 
     /** Returns whether the pattern of a binding matches. A star stands for one word, a hash for any number of words. */

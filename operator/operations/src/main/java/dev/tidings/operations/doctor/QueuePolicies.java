@@ -46,7 +46,7 @@ public final class QueuePolicies implements Check {
     public List<Finding> look() {
         if (management == null)
             return skipped((queues.isEmpty() ? "the doctor knows no queue, and " : "")
-                    + "a policy can drop messages. To check, add --management URL");
+                    + "a policy can drop messages, and a binding can be missing. To check, add --management URL");
         var findings = new ArrayList<Finding>();
         int checked = 0;
         try {

@@ -36,6 +36,9 @@ record BrokerStatements(Schema schema) {
     private static final String MISSING = """
         select number from unnest(?::text[], ?::text[]) with ordinality p (kind, name, number)
          where case kind when 'QUEUE' then not exists (select from {schema}.queue q where q.name = p.name)
+                         when 'BINDING' then exists (select from {schema}.queue q where q.name = split_part(p.name, ' ', 1)
+                                                        and not exists (select from {schema}.binding b where b.queue = q.id
+                                                                           and concat_ws(' ', q.name, b.exchange, b.pattern) = p.name))
                          else not exists (select from {schema}.exchange e where e.name = p.name) end
          order by number""";
 
@@ -95,7 +98,7 @@ record BrokerStatements(Schema schema) {
         }
     }
 
-    /** Returns those of the parts that do not exist. */
+    /** Returns those of the parts that do not exist, without the bindings of a missing queue. */
     List<KnownTopology.Part> missing(Connection connection, List<KnownTopology.Part> parts) throws SQLException {
         try (var statement = connection.prepareStatement(schema.in(MISSING))) {
             statement.setObject(

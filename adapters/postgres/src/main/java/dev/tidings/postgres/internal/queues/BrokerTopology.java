@@ -51,6 +51,7 @@ final class BrokerTopology {
     void remove(Removal removal) {
         declaring.writeLock().lock();
         try {
+            for (var binding : wanted().bindings()) if (removal.includes(binding)) known.forget(Part.of(binding));
             wanted.updateAndGet(removal::applyTo);
         } finally {
             declaring.writeLock().unlock();
@@ -95,6 +96,7 @@ final class BrokerTopology {
         var parts = new ArrayList<Part>();
         for (var name : topology.exchanges()) parts.add(new Part(Kind.EXCHANGE, name));
         for (var name : topology.queues()) parts.add(new Part(Kind.QUEUE, name));
+        for (var binding : topology.bindings()) parts.add(Part.of(binding));
         var expected = Stream.concat(Stream.ofNullable(marker), parts.stream())
                 .filter(known::expects)
                 .toList();
@@ -106,6 +108,25 @@ final class BrokerTopology {
         boolean answer = statements.declare(connection, topology);
         parts.forEach(known::found);
         return answer;
+    }
+
+    /** Reports the bindings that somebody has deleted. It leaves them deleted, because that may be meant. */
+    void lookForBindings(Connection connection, BrokerSession session) throws SQLException {
+        if (!isDeclaredIn(session) || !declaring.readLock().tryLock()) return;
+        try {
+            var bindings = wanted().bindings().stream()
+                    .map(Part::of)
+                    .filter(known::isPresent)
+                    .toList();
+            if (bindings.isEmpty()) return;
+            var missing = database.callOn(connection, open -> statements.missing(open, bindings));
+            for (var part : bindings) {
+                if (missing.contains(part)) known.missed(part, false);
+                else known.found(part);
+            }
+        } finally {
+            declaring.readLock().unlock();
+        }
     }
 
     /** Declares again, because somebody may have deleted a queue. */

@@ -33,11 +33,20 @@ public record PostgresTopology(Database database, Schema schema) implements Topo
         select kind, name, lost_since, lost_until from {schema}.service_topology
          where lost_since is not null order by kind desc, name""";
 
+    /**
+     * The condition for the row {@code t} of a binding that must still exist. A move and {@code queues unbind} delete the
+     * route from the service's record, and a later version records it anew.
+     */
+    public static final String IS_BOUND = """
+        t.kind = 'binding' and t.name in (
+            select concat_ws(' ', b.queue, b.exchange, b.routing_key) from {schema}.service_binding b
+             group by 1 having min(b.recorded_at) <= t.seen_at and not bool_or(b.is_leaving))""";
+
     private static final String NO_RIGHT = "42501";
 
     private static final String READ = """
-        select kind, name, seen_at, lost_until from {schema}.service_topology
-         where transport = ? and kind in ('queue', 'exchange', 'marker')""";
+        select kind, name, seen_at, lost_until from {schema}.service_topology t
+         where transport = ? and (kind in ('queue', 'exchange', 'marker') or (""" + IS_BOUND + "))";
 
     /** Writers take turns, because they could otherwise deadlock. The driver sends it as one transaction. */
     private static final String WRITE = """
