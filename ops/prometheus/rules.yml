@@ -249,6 +249,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: slow handlers of {{ $labels.messaging_destination_name }} keep other queues from the pool"
           action: "Enlarge the pool, or lower the concurrency of this queue. ./tidings doctor names the queues that wait."
+      - alert: TidingsSinkFails
+        expr: max by (job, messaging_destination_name) (tidings_trouble{code="sink-fails"})
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} cannot forward its events"
+          action: "Run ./tidings doctor. It shows the sink's failure, and the age of the backlog. No event is lost meanwhile."
       - alert: TidingsBrokerRefuses
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="broker-refuses"})
         for: 1m

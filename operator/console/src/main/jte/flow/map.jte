@@ -10,8 +10,8 @@
     <text x="${FlowMap.QUEUE_X + FlowMap.QUEUE_WIDTH - 12}" y="12" text-anchor="end">Waiting</text>
     <text x="${FlowMap.CONSUMER_X + 1}" y="12">Consumes</text>
   </g>
-  @for(var node : map.publishers())@template.flow.node(view = view, node = node, x = 0, kind = "map-publisher")@endfor
-  @for(var node : map.consumers())@template.flow.node(view = view, node = node, x = FlowMap.CONSUMER_X, kind = "map-consumer")@endfor
+  @for(var node : map.publishers())@template.flow.node(node = node, x = 0, kind = "map-publisher")@endfor
+  @for(var node : map.consumers())@template.flow.node(node = node, x = FlowMap.CONSUMER_X, kind = "map-consumer")@endfor
   @for(var box : map.queues())
     <a class="${box.name().isEmpty() ? "map-queue map-fold" : "map-queue"} ${box.tone().css()}" href="${box.href()}" tabindex="-1"><g transform="translate(${FlowMap.QUEUE_X} ${box.y()})">
       <title>${box.name().isEmpty() ? box.label() : box.name()}</title>

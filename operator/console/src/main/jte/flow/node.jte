@@ -1,13 +1,11 @@
 @import dev.tidings.console.flow.FlowMap
-@import dev.tidings.console.web.View
-@param View view
 @param FlowMap.Node node
 @param int x
 @param String kind
-<g class="map-node ${kind} hue-${node.hue()}" data-service="${node.name()}">
+<g class="map-node ${kind} hue-${node.hue()}${node.name().isEmpty() ? " map-outside" : ""}" data-service="${node.name()}">
   @for(var edge : node.edges())<path class="map-edge" d="${edge}"/>@endfor
   <a href="${node.href()}" tabindex="-1"><g transform="translate(${x} ${node.y()})">
-    <title>${view.nameOf(node.name())}</title>
+    <title>${node.title()}</title>
     <rect width="${FlowMap.NODE_WIDTH}" height="${FlowMap.NODE_HEIGHT}" rx="9"/>
     <circle cx="16" cy="17" r="4"/>
     <text class="map-name" x="28" y="21">${node.label()}</text>

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.net.URI;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ record CloudEvent<T>(
         String correlationId,
         @Nullable String causationId,
         Map<String, String> extensions,
+        Map<String, Object> headers,
         T data)
         implements Message<T> {
 
@@ -30,6 +33,21 @@ record CloudEvent<T>(
         requireNonNull(data, "data");
         extensions = Map.copyOf(extensions);
         AttributeRules.require(type, id, source, time, subject, correlationId, causationId, extensions);
+    }
+
+    /** Ignores the headers, so that a received message equals the published one. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof CloudEvent<?> that && content().equals(that.content());
+    }
+
+    @Override
+    public int hashCode() {
+        return content().hashCode();
+    }
+
+    private List<@Nullable Object> content() {
+        return Arrays.asList(id, source, type, time, subject, dataschema, correlationId, causationId, extensions, data);
     }
 
     /** Omits the data: personal data must not reach a log. */

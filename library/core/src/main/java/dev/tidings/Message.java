@@ -49,6 +49,16 @@ public sealed interface Message<T> permits CloudEvent {
     /** Returns further CloudEvents attributes, including the trace context. */
     Map<String, String> extensions();
 
+    /**
+     * Returns the headers with which the broker has delivered the message, also at a retry. A value is a text, a number, a
+     * boolean, an instant, bytes, or a list or a map of these. Empty for a message that no broker has delivered. They do
+     * not count for {@code equals}.
+     *
+     * <p>Kafka adds the texts {@code kafka-topic}, {@code kafka-partition} and {@code kafka-offset}. A header of Kafka is a
+     * text if its bytes are UTF-8, and {@code ce_*} appears as {@code cloudEvents_*}.
+     */
+    Map<String, Object> headers();
+
     /** Returns the data: a record of the application, or an object of an {@link EventClass}. */
     T data();
 
@@ -64,7 +74,24 @@ public sealed interface Message<T> permits CloudEvent {
                 correlationId(),
                 causationId(),
                 extensions(),
+                headers(),
                 data);
+    }
+
+    /** Returns the same message with other {@link #headers()}, for the test of a handler. */
+    default Message<T> withHeaders(Map<String, ?> headers) {
+        return new CloudEvent<>(
+                id(),
+                source(),
+                type(),
+                time(),
+                subject(),
+                dataschema(),
+                correlationId(),
+                causationId(),
+                extensions(),
+                Map.copyOf(headers),
+                data());
     }
 
     /** Returns the correlation for messages that this one causes. */
@@ -147,7 +174,17 @@ public sealed interface Message<T> permits CloudEvent {
          */
         public Message<T> build() {
             return new CloudEvent<>(
-                    id, source, type, time, subject, dataschema, correlationId, causationId, extensions, data);
+                    id,
+                    source,
+                    type,
+                    time,
+                    subject,
+                    dataschema,
+                    correlationId,
+                    causationId,
+                    extensions,
+                    Map.of(),
+                    data);
         }
     }
 }

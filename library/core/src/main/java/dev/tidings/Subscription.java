@@ -104,6 +104,29 @@ public interface Subscription {
     }
 
     /**
+     * Hands each event of an exchange whose routing key matches a pattern to a sink, such as the client of another broker.
+     * The event counts as handled when the sink has confirmed it. The other side gets it at least once. Needs a store.
+     *
+     * <p>The subscription becomes {@link #ordered()}, so each subject has one open send. Up to {@link #concurrency}
+     * subjects are sent at once, and no send holds a connection of the database. After a failed send, a duplicate can
+     * still arrive behind later events.
+     *
+     * <p>A failure uses no attempt, and raises the trouble {@code sink-fails}. If several events fail, the queue pauses
+     * and tests the sink with one event at a time. Only {@link EventRefusedException} and {@link #deadLetterOn} make a
+     * dead letter. {@link #retry} sets the delays, and {@link #timeout} the time for a send: default 30 s.
+     *
+     * <p>The queue can forward several patterns, but can have no other handler, batch or circuit breaker. No
+     * {@link MessageInterceptor} and no {@linkplain #around wrapper} surrounds a sink.
+     *
+     * @param exchange such as {@code order.events}
+     * @param pattern as for {@link #onPattern}; {@code #} matches all
+     * @throws ConfigurationException if the pattern is invalid, or if an event could match two patterns here
+     */
+    default Subscription forward(String exchange, String pattern, Sink sink) {
+        return QueueSubscription.from(this).forward(exchange, pattern, sink);
+    }
+
+    /**
      * Adds a handler for a command. Its reply goes to the sender when the handler's transaction commits. Needs a store.
      *
      * <p>If a saga sends the command, the handler runs once for each step: Tidings stores the reply, and sends it again

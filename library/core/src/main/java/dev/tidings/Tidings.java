@@ -10,6 +10,7 @@ import dev.tidings.eventstore.Projection;
 import dev.tidings.internal.assembly.Assembly;
 import dev.tidings.internal.assembly.Blueprint;
 import dev.tidings.internal.assembly.Lifecycle;
+import dev.tidings.internal.bridge.Received;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
 import dev.tidings.internal.ports.ArchiveSettings;
@@ -139,6 +140,33 @@ public final class Tidings implements AutoCloseable {
     public <R extends @Nullable Object> R callInTransaction(Computation<R> work) {
         try {
             return parts.engines().unitOfWork().call(null, work::run);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new TransactionFailedException(e);
+        }
+    }
+
+    /**
+     * Takes a message that the application's own listener has received from another system. When this returns, the message
+     * is committed, and the listener can ack it. It then takes effect once in this queue, like any other message, and
+     * reaches no other queue. If this throws an exception, do not ack.
+     *
+     * <p>The call has a transaction of its own, also inside another. Messages with the same subject keep their order if
+     * each call has returned before the next begins. A malformed body or an unknown type makes a dead letter later.
+     *
+     * @param queue of a subscription of this application that is no forwarder and no broadcast
+     * @throws IllegalArgumentException if the message has no id, an invalid attribute, or exceeds the {@link Limits}
+     * @throws ConfigurationException without a store, or without such a queue
+     * @throws UnavailableException if the database did not answer; nothing is committed
+     * @throws UnconfirmedException if the commit was not confirmed. Accepting the message again does no harm
+     */
+    public void accept(String queue, ForeignMessage message) {
+        var given = message.identity;
+        var received = new Received(
+                given.source(), given.id(), given.type(), message.subject, message.time, message.headers, message.body);
+        try {
+            parts.acceptor().accept(queue, received);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

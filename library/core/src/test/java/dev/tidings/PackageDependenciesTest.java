@@ -12,6 +12,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.tidings.internal.bridge.BrokerSink;
 import dev.tidings.internal.saga.SagaDefinition;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.transaction.JdbcTransactions;
@@ -52,6 +53,7 @@ class PackageDependenciesTest {
             .beFreeOfCycles()
             // A static factory of an interface names its implementation.
             .ignoreDependency(type(Subscription.class), type(QueueSubscription.class))
+            .ignoreDependency(type(Sink.class), type(BrokerSink.class))
             .ignoreDependency(type(Transactions.class), type(JdbcTransactions.class))
             .ignoreDependency(type(Saga.class), type(SagaDefinition.class));
 

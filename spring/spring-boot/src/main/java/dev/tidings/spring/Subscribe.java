@@ -18,6 +18,10 @@ import java.lang.annotation.Target;
  * <p>A method that takes a {@code List} of records or messages gets several at a time: see
  * {@link dev.tidings.Subscription#onBatch}. Only a list of one passes its correlation on.
  *
+ * <p>A method that takes a {@link dev.tidings.ForwardedEvent} and returns a {@code CompletionStage<Void>} is a
+ * {@link dev.tidings.Sink}. It needs an {@link #exchange} and a {@link #pattern}. {@link dev.tidings.Subscription#forward}
+ * applies to it, instead of the following rules for transactions and retries.
+ *
  * <p>The method runs in a transaction, and may block. Messages that it publishes with the injected
  * {@link dev.tidings.Publisher} leave with the transaction. They inherit the correlation id and have the handled
  * message as their cause.
@@ -69,7 +73,7 @@ public @interface Subscribe {
     String[] exchange() default {};
 
     /**
-     * The routing keys for a method that takes {@link dev.tidings.RawData}, such as {@code user.*}, or {@code #} for all.
+     * The routing keys for a method that takes {@link dev.tidings.RawData} or forwards, such as {@code user.*}, or {@code #} for all.
      * <code>${placeholders}</code> are resolved.
      */
     String pattern() default "";

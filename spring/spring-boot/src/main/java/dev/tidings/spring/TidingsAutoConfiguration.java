@@ -18,6 +18,7 @@ import dev.tidings.spi.Transactions;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.monitoring.TidingsListener;
 import dev.tidings.spi.store.Store;
+import dev.tidings.spring.internal.bridge.BrokerSinks;
 import dev.tidings.spring.internal.console.ConsoleConfiguration;
 import dev.tidings.spring.internal.kafka.KafkaBrokerConfiguration;
 import dev.tidings.spring.internal.messaging.ConsumingLifecycle;
@@ -185,6 +186,11 @@ public final class TidingsAutoConfiguration {
     }
 
     @Bean
+    BrokerSinks tidingsBrokerSinks(TidingsProperties properties, ApplicationContext context) {
+        return BrokerSinks.of(properties, context);
+    }
+
+    @Bean
     Declarations tidingsDeclarations(
             EventClasses events,
             TidingsProperties properties,
@@ -196,6 +202,8 @@ public final class TidingsAutoConfiguration {
                 .forEach(
                         method -> declared.add(method, context.getEnvironment()::resolveRequiredPlaceholders, context));
         context.getBeansOfType(Subscription.class).forEach((name, bean) -> declared.add(bean, name));
+        for (var each : properties.forward())
+            declared.addForwarder(each.subscription(context.getBean(BrokerSinks.class)::to));
         var sagas = new ArrayList<Saga<?>>();
         for (Saga<?> saga : context.getBeansOfType(Saga.class).values()) sagas.add(saga);
         return new Declarations(

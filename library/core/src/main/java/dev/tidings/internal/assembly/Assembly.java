@@ -13,6 +13,7 @@ import dev.tidings.Trouble;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.background.KeepAlive;
+import dev.tidings.internal.bridge.Acceptor;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.description.ServiceDescription;
 import dev.tidings.internal.monitoring.AgeBudgets;
@@ -133,6 +134,9 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
 
     /** @throws ConfigurationException without a store */
     public abstract EventStore events();
+
+    /** @throws ConfigurationException without a store */
+    public abstract Acceptor acceptor();
 
     RecurringEngine.Parts partsOfTicks(UnitOfWork unitOfWork) {
         return new RecurringEngine.Parts(source, unitOfWork, watch, environment);

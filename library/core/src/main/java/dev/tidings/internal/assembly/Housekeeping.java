@@ -5,6 +5,7 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.archive.ArchiveKeeper;
 import dev.tidings.internal.archive.QueueProgress;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.bridge.Forwarders;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.change.Declaration;
@@ -63,7 +64,8 @@ final class Housekeeping {
             InboxMemory memory,
             AddedExchanges exchanges,
             RecurringEngine recurring,
-            Archiving archiving) {}
+            Archiving archiving,
+            Forwarders forwarders) {}
 
     Housekeeping(Assembly instance, Store store, String name, List<Subscription> subscriptions, Parts parts) {
         this.instance = instance;
@@ -177,6 +179,7 @@ final class Housekeeping {
     private List<Trouble> troublesWith(List<Trouble> lasting, @Nullable SharedQueueWatch sharing) {
         var all = new ArrayList<>(lasting);
         all.addAll(topology.troubles());
+        all.addAll(parts.forwarders().troubles());
         if (changes != null) all.addAll(changes.troubles());
         if (sharing != null) all.addAll(sharing.troubles());
         if (changes != null && !instance.messaging.published().all().isEmpty())

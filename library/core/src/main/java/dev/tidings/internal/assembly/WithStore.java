@@ -8,8 +8,12 @@ import static dev.tidings.internal.assembly.Stage.STOP_LOOPS;
 import static dev.tidings.internal.assembly.Stage.STOP_PUBLISHING;
 import static java.util.Objects.requireNonNull;
 
+import dev.tidings.Subscription;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.DueWatch;
+import dev.tidings.internal.bridge.Acceptor;
+import dev.tidings.internal.bridge.BridgeNotes;
+import dev.tidings.internal.bridge.Forwarders;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.consumer.Consumers;
 import dev.tidings.internal.consumer.intake.InboxMemory;
@@ -46,6 +50,7 @@ final class WithStore extends Assembly {
     private final UnitOfWork unitOfWork;
     private final InboxMemory memory;
     private final EventStore events;
+    private final Acceptor acceptor;
     private final Engines engines;
 
     WithStore(Blueprint blueprint, Store store) {
@@ -65,7 +70,10 @@ final class WithStore extends Assembly {
         var requests = messaging.requests(broker, format, transactions, environment);
         var recurring = new RecurringEngine(blueprint.application().recurring(), store, partsOfTicks(unitOfWork));
         var sagas = blueprint.application().sagas().isEmpty() ? null : newSagaEngine();
-        var subscriptions = subscriptionsWith(sagas == null ? List.of() : sagas.subscriptions());
+        var forwarders = new Forwarders(source, blueprint.ports().broker(), types, format, environment);
+        var subscriptions = subscriptionsWith(sagas == null ? List.of() : sagas.subscriptions()).stream()
+                .map(forwarders::resolve)
+                .toList();
         var notes = Port.NOTES.in(store.serviceRecords());
         HostedService.introduce(broker, true, notes, subscriptions);
         var exchanges = new AddedExchanges(notes, subscriptions);
@@ -81,9 +89,11 @@ final class WithStore extends Assembly {
                 store,
                 name,
                 subscriptions,
-                new Housekeeping.Parts(relay, consumers, memory, exchanges, recurring, archiving));
+                new Housekeeping.Parts(relay, consumers, memory, exchanges, recurring, archiving, forwarders));
+        this.acceptor = newAcceptor(subscriptions, consumers, housekeeping);
 
         var parts = new ArrayList<>(connecting(topologyOf(consumers), housekeeping));
+        parts.add(Part.startedBy(forwarders::start).at(DISCONNECT, forwarders::close));
         if (sagas != null)
             parts.add(Part.startedBy(sagas::start)
                     .at(STOP_LOOPS, sagas::stop)
@@ -141,6 +151,15 @@ final class WithStore extends Assembly {
         return source + "/" + ProcessHandle.current().pid() + "/" + new UUID(random.nextLong(), random.nextLong());
     }
 
+    private Acceptor newAcceptor(List<Subscription> subscriptions, Consumers consumers, Housekeeping housekeeping) {
+        var notes = new BridgeNotes(Port.NOTES.in(store.serviceRecords()), subscriptions, environment);
+        notes.addTo(housekeeping.housekeeper);
+        var alone = messaging.unitOfWork(store.transactions(), relay.publishStrategy());
+        var limits = blueprint.settings().limits();
+        return new Acceptor(
+                subscriptions, consumers.readers(), new Acceptor.Parts(format, limits, alone, notes, environment));
+    }
+
     private SagaEngine newSagaEngine() {
         return SagaEngine.of(
                 blueprint.application().sagas(),
@@ -186,5 +205,10 @@ final class WithStore extends Assembly {
     @Override
     public EventStore events() {
         return events;
+    }
+
+    @Override
+    public Acceptor acceptor() {
+        return acceptor;
     }
 }

@@ -5,6 +5,7 @@ import static dev.tidings.internal.assembly.Stage.DISCONNECT;
 import dev.tidings.ConfigurationException;
 import dev.tidings.eventstore.EventStore;
 import dev.tidings.internal.background.Housekeeper;
+import dev.tidings.internal.bridge.Acceptor;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.change.TopologyWatch;
 import dev.tidings.internal.consumer.Consumers;
@@ -35,6 +36,8 @@ final class WithoutStore extends Assembly {
         if (!blueprint.application().sagas().isEmpty()) throw needsStore("Sagas need");
         if (!blueprint.application().projections().isEmpty()) throw needsStore("A projection needs");
 
+        for (var each : blueprint.application().subscriptions())
+            if (!each.handlers().sinks().isEmpty()) throw needsStore("The forwarder " + each.queue() + " needs");
         var strategy = messaging.confirmed();
         var unitOfWork = messaging.unitOfWork(transactions, strategy);
         var requests = messaging.requests(broker, format, transactions, environment);
@@ -81,5 +84,10 @@ final class WithoutStore extends Assembly {
     @Override
     public EventStore events() {
         throw needsStore("The event store needs");
+    }
+
+    @Override
+    public Acceptor acceptor() {
+        throw needsStore("Accepting a message needs");
     }
 }

@@ -61,7 +61,7 @@ public final class TopologyWatch implements Chore {
         if (known != null) known.begin(markerOf(source), housekeeper.add("topology", this));
     }
 
-    private static String markerOf(URI source) {
+    public static String markerOf(URI source) {
         var name = source.toASCIIString().replaceAll("[^\\w.:-]", "_");
         return KnownTopology.MARKER_PREFIX
                 + (name.length() <= LONGEST_SOURCE ? name : UUID.nameUUIDFromBytes(name.getBytes(UTF_8)));

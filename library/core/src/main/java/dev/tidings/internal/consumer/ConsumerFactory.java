@@ -55,6 +55,7 @@ final class ConsumerFactory {
     // Of the consumers that were built so far.
     final List<ReturnReader> returnReaders = new ArrayList<>();
     final Map<String, Inlet> inlets = new HashMap<>();
+    final Map<String, MessageReader> readers = new HashMap<>();
     final List<PeerSubjects> peerSubjects = new ArrayList<>();
 
     /**
@@ -92,6 +93,7 @@ final class ConsumerFactory {
         var subjects = PeerSubjects.of(subscription);
         peerSubjects.add(subjects);
         var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records, subjects);
+        readers.put(queue, reader);
 
         var waiting = new FairQueue<InboundMessage>(
                 each -> each.claim() != null, subscription.concurrency(), environment::nanoTime);

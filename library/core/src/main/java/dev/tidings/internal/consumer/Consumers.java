@@ -9,6 +9,7 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.InboxMemory;
+import dev.tidings.internal.consumer.intake.MessageReader;
 import dev.tidings.internal.consumer.intake.PeerSubjects;
 import dev.tidings.internal.consumer.intake.ReturnReader;
 import dev.tidings.internal.consumer.pipeline.QueueKind;
@@ -59,6 +60,7 @@ public final class Consumers {
     private final List<QueueConsumer> consumers;
     private final List<ReturnReader> retries;
     private final Map<String, Inlet> inlets;
+    private final Map<String, MessageReader> readers;
     private final List<PeerSubjects> peerSubjects;
     private final ConnectionLimiter limiter;
     private final @Nullable StoreParts store;
@@ -104,6 +106,7 @@ public final class Consumers {
         this.consumers = subscriptions.stream().map(factory::consumerOf).toList();
         this.retries = factory.returnReaders;
         this.inlets = factory.inlets;
+        this.readers = factory.readers;
         this.limiter = factory.limiter;
         this.peerSubjects = factory.peerSubjects;
         this.store = store;
@@ -215,6 +218,10 @@ public final class Consumers {
 
     public Map<String, Inlet> inlets() {
         return inlets;
+    }
+
+    public Map<String, MessageReader> readers() {
+        return readers;
     }
 
     public void found(DueWork.Found work) {

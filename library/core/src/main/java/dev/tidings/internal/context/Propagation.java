@@ -165,7 +165,8 @@ public final class Propagation {
                     .correlationId(message.correlationId())
                     .causationId(message.causationId())
                     .extensions(extensions)
-                    .build();
+                    .build()
+                    .withHeaders(message.headers());
         } catch (IllegalArgumentException e) { // too many extensions
             throw new InvalidMessageException(Reason.INVALID_ENVELOPE, String.valueOf(e.getMessage()), e);
         }

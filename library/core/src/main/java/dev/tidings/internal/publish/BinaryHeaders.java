@@ -49,12 +49,7 @@ public final class BinaryHeaders {
      */
     static Map<String, Object> of(
             Message<?> message, MessageType type, Map<String, Object> others, boolean isShortForm) {
-        var headers = of(message.id(), message.source().toString(), message.type(), message.subject());
-        put(headers, "time", message.time());
-        put(headers, "dataschema", message.dataschema());
-        put(headers, "correlationid", message.correlationId());
-        put(headers, "causationid", message.causationId());
-        for (var each : message.extensions().entrySet()) put(headers, each.getKey(), each.getValue());
+        var headers = of(message);
         if (isShortForm) headers = besideShortForm(headers);
         headers.putAll(others);
         headers.putAll(type.headers());
@@ -63,13 +58,36 @@ public final class BinaryHeaders {
                     TYPE_ID,
                     type.javaClass().getName(),
                     message.data().getClass().getName());
+        requireSize(message, headers, "Use fewer or shorter extensions");
+        return headers;
+    }
+
+    /** Returns the headers of all attributes. */
+    public static Map<String, Object> of(Message<?> message) {
+        var headers = of(message.id(), message.source().toString(), message.type(), message.subject());
+        put(headers, "time", message.time());
+        put(headers, "dataschema", message.dataschema());
+        put(headers, "correlationid", message.correlationId());
+        put(headers, "causationid", message.causationId());
+        for (var each : message.extensions().entrySet()) put(headers, each.getKey(), each.getValue());
+        return headers;
+    }
+
+    /** Returns all attributes by their own names. */
+    public static Map<String, String> attributesOf(Message<?> message) {
+        var attributes = new HashMap<String, String>();
+        of(message).forEach((header, value) -> attributes.put(header.substring(PREFIX.length()), value.toString()));
+        return attributes;
+    }
+
+    /** @throws IllegalArgumentException if the headers are too large */
+    public static void requireSize(Message<?> message, Map<String, Object> headers, String remedy) {
         int bytes = 0;
         for (var header : headers.entrySet())
             bytes += header.getKey().length() + header.getValue().toString().getBytes(UTF_8).length;
         if (bytes > MOST_BYTES)
             throw new IllegalArgumentException(message.type() + ": the headers would have " + bytes
-                    + " bytes; the limit is " + MOST_BYTES + ". Use fewer or shorter extensions");
-        return headers;
+                    + " bytes; the limit is " + MOST_BYTES + ". " + remedy);
     }
 
     private static Map<String, Object> besideShortForm(Map<String, Object> attributes) {
@@ -92,6 +110,11 @@ public final class BinaryHeaders {
     public static @Nullable String typeIn(MessageProperties properties) {
         var type = properties.text(PREFIX + "type");
         return type != null ? type : properties.text(OTHER_PREFIX + "type");
+    }
+
+    /** Returns the subject in headers that this class has written, or null. */
+    public static @Nullable String subjectIn(MessageProperties properties) {
+        return properties.text(PREFIX + "subject");
     }
 
     private static void put(Map<String, Object> headers, String attribute, @Nullable Object value) {

@@ -93,7 +93,7 @@ record ConsumerSettings(
                 onPlatformThreads);
     }
 
-    ConsumerSettings timeout(Duration timeout) {
+    ConsumerSettings timeout(@Nullable Duration timeout) {
         return new ConsumerSettings(
                 concurrency,
                 perSecond,

@@ -5,11 +5,14 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.BatchHandler;
 import dev.tidings.ConfigurationException;
 import dev.tidings.MessageHandler;
+import dev.tidings.Sink;
 import dev.tidings.internal.handler.AllowedReplies;
+import dev.tidings.internal.handler.Bookkeeper;
 import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.handler.NothingToUndo;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,18 +20,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers of one subscription, for types and for patterns. The order of adding patterns does not matter. */
-public record DeclaredHandlers(Map<HandlerKey, Handling> byType, SortedMap<RoutePattern, Handling> byPattern) {
+/**
+ * The handlers of one subscription, for types and for patterns. The order of adding patterns does not matter.
+ *
+ * @param sinks of the patterns that are forwarded. The assembly gives these their handlers
+ */
+public record DeclaredHandlers(
+        Map<HandlerKey, Handling> byType, SortedMap<RoutePattern, Handling> byPattern, Map<RoutePattern, Sink> sinks) {
+
+    private static final Handling NOT_ASSEMBLED = Handling.keptBy((message, incoming, tx) -> {
+        throw new IllegalStateException("the sink has no forwarder");
+    });
 
     static final DeclaredHandlers NONE =
-            new DeclaredHandlers(Map.of(), new TreeMap<>(Comparator.comparing(RoutePattern::announced)));
+            new DeclaredHandlers(Map.of(), new TreeMap<>(Comparator.comparing(RoutePattern::announced)), Map.of());
 
     public DeclaredHandlers {
         byType = Map.copyOf(byType);
         byPattern = Collections.unmodifiableSortedMap(byPattern);
+        sinks = Map.copyOf(sinks);
     }
 
     Handling of(HandlerKey key) {
@@ -38,7 +52,7 @@ public record DeclaredHandlers(Map<HandlerKey, Handling> byType, SortedMap<Route
     DeclaredHandlers with(HandlerKey key, Handling handling) {
         var more = new LinkedHashMap<>(byType);
         more.put(key, handling);
-        return new DeclaredHandlers(more, byPattern);
+        return new DeclaredHandlers(more, byPattern, sinks);
     }
 
     /** @throws ConfigurationException if a message could match two patterns, because it takes effect only once */
@@ -49,13 +63,36 @@ public record DeclaredHandlers(Map<HandlerKey, Handling> byType, SortedMap<Route
                         + " and " + pattern + ". Use one pattern, or give the newer one a queue of its own.");
         var more = new TreeMap<>(byPattern);
         more.put(pattern, handling);
-        return new DeclaredHandlers(byType, more);
+        return new DeclaredHandlers(byType, more, sinks);
+    }
+
+    DeclaredHandlers with(String queue, RoutePattern pattern, Sink sink) {
+        var more = new HashMap<>(sinks);
+        more.put(pattern, sink);
+        return new DeclaredHandlers(byType, with(queue, pattern, NOT_ASSEMBLED).byPattern, more);
+    }
+
+    DeclaredHandlers withPatternsOf(String queue, DeclaredHandlers other) {
+        var all = this;
+        for (var entry : other.byPattern.entrySet()) {
+            var sink = other.sinks.get(entry.getKey());
+            all = sink == null
+                    ? all.with(queue, entry.getKey(), entry.getValue())
+                    : all.with(queue, entry.getKey(), sink);
+        }
+        return all;
+    }
+
+    DeclaredHandlers forwardingBy(BiFunction<RoutePattern, Sink, Bookkeeper> forwarder) {
+        var all = new TreeMap<>(byPattern);
+        sinks.forEach((pattern, sink) -> all.put(pattern, Handling.keptBy(forwarder.apply(pattern, sink))));
+        return new DeclaredHandlers(byType, all, sinks);
     }
 
     DeclaredHandlers replacing(Handling old, Handling next) {
         var all = new LinkedHashMap<>(byType);
         all.replaceAll((key, each) -> each.equals(old) ? next : each);
-        return new DeclaredHandlers(all, byPattern);
+        return new DeclaredHandlers(all, byPattern, sinks);
     }
 
     DeclaredHandlers around(
@@ -64,7 +101,7 @@ public record DeclaredHandlers(Map<HandlerKey, Handling> byType, SortedMap<Route
         byType.forEach((key, handling) -> wrapped.put(key, handling.around(wrapping, ofLists)));
         var patterns = new TreeMap<>(byPattern);
         patterns.replaceAll((pattern, handling) -> handling.around(wrapping));
-        return new DeclaredHandlers(wrapped, patterns);
+        return new DeclaredHandlers(wrapped, patterns, sinks);
     }
 
     Map<HandlerKey, Handling> replyingTo(AllowedReplies replies) {

@@ -13,6 +13,7 @@ import dev.tidings.MessageHandler;
 import dev.tidings.Ordering;
 import dev.tidings.Place;
 import dev.tidings.RawData;
+import dev.tidings.Sink;
 import dev.tidings.Subscription;
 import dev.tidings.internal.handler.Bookkeeper;
 import dev.tidings.internal.handler.Handling;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -112,6 +114,20 @@ public final class QueueSubscription implements Subscription {
     public QueueSubscription onPattern(String exchange, String pattern, MessageHandler<RawData> handler) {
         var handling = Handling.by(requireNonNull(handler, "handler"));
         return with(handlers.with(queue, RoutePattern.of(queue, exchange, pattern), handling));
+    }
+
+    @Override
+    public QueueSubscription forward(String exchange, String pattern, Sink sink) {
+        var forwarding =
+                with(handlers.with(queue, RoutePattern.of(queue, exchange, pattern), requireNonNull(sink, "sink")));
+        return isOrdered() || !handlers.sinks().isEmpty() ? forwarding : forwarding.ordered(Ordering.BLOCK);
+    }
+
+    /** Gives each sink its handler, which keeps the timeout itself. */
+    public QueueSubscription forwardingBy(
+            BiFunction<RoutePattern, Sink, Bookkeeper> forwarder, CircuitBreaker breaker) {
+        return with(handlers.forwardingBy(forwarder))
+                .with(settings.timeout(null).breaker(breaker));
     }
 
     @Override
@@ -372,9 +388,7 @@ public final class QueueSubscription implements Subscription {
         var second = from(other);
         var both = this;
         for (var entry : second.handlers.byType().entrySet()) both = both.with(entry.getKey(), entry.getValue());
-        var all = both.handlers;
-        for (var entry : second.handlers.byPattern().entrySet())
-            all = all.with(queue, entry.getKey(), entry.getValue());
+        var all = both.handlers.withPatternsOf(queue, second.handlers);
         return new QueueSubscription(
                 queue,
                 all,

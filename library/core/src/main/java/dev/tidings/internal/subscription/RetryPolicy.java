@@ -73,7 +73,7 @@ public record RetryPolicy(Backoff usual, List<Rule> rules) {
         return Math.min(usual.attempts(), MOST_DEATHS);
     }
 
-    private Backoff backoffFor(Throwable failure) {
+    public Backoff backoffFor(Throwable failure) {
         var rule = ruleFor(failure);
         return rule == null ? usual : rule.backoff();
     }

@@ -216,6 +216,12 @@ public final class OwnedTransaction implements PendingBatch, UsedKeys.Holder, Su
         });
     }
 
+    /** Publishes a message that another program has written. It is never a first copy. */
+    public void publishEncoded(PendingMessage message) {
+        strategy().requireRoom();
+        wrote(List.of(message));
+    }
+
     private List<PendingMessage> pending(List<? extends Routed<?>> more) {
         return UsedKeys.in(this, () -> requireNonNull(factory).pending(more, this));
     }

@@ -140,8 +140,14 @@ public final class Lookout {
             case CIRCUIT_BREAKER_OPEN -> consumers.stream().flatMap(Lookout::withheld);
             case HANDLERS_STUCK -> each(work.stuckHandlers(), (queue, count) -> kind.at(queue, count, ""));
             case TICK_FAILS -> each(work.failingTicks(), (name, reason) -> kind.at(name, 1, reason));
-            case QUEUE_MOVING, QUEUE_RENAMED, QUEUE_LEFT, BINDING_LEFT, QUEUE_SHARED, RISKY_SETUP, POOL_HELD ->
-                work.changes().get().stream().filter(kind::is);
+            case QUEUE_MOVING,
+                    QUEUE_RENAMED,
+                    QUEUE_LEFT,
+                    BINDING_LEFT,
+                    QUEUE_SHARED,
+                    RISKY_SETUP,
+                    POOL_HELD,
+                    SINK_FAILS -> work.changes().get().stream().filter(kind::is);
             case BROKER_REFUSES ->
                 broker.conditions().stream()
                         .map(each -> kind.at(each.about(), 1, each.reason() + ". " + each.remedy()));

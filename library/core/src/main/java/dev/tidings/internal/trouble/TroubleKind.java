@@ -114,6 +114,7 @@ public enum TroubleKind {
     QUEUE_SHARED(ERROR, INSTANCE, "Two stores share a queue", faces("sharedQueues", "QueueShared", Page.QUEUE)),
     HANDLERS_STUCK(WARNING, INSTANCE, "Handlers do not return", faces("stuckHandlers", "HandlersStuck", Page.HANDLER)),
     POOL_HELD(WARNING, INSTANCE, "Slow handlers hold the pool", faces("poolHolders", "PoolHeld", Page.QUEUE)),
+    SINK_FAILS(WARNING, INSTANCE, "A forwarder's sink fails", faces("failingSinks", "SinkFails", Page.QUEUE)),
     TICK_FAILS(WARNING, INSTANCE, "A recurring message fails", faces("failingTicks", "TickFails", Page.SCHEDULED)),
     QUEUE_MOVING(WARNING, INSTANCE, "Work moves between queues", faces("movingQueues", "QueueMoving", Page.QUEUE)),
     QUEUE_RENAMED(WARNING, INSTANCE, "A queue seems renamed", faces("renamedQueues", "LeftOver", Page.QUEUE)),

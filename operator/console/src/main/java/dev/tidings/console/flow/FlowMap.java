@@ -14,12 +14,14 @@ public record FlowMap(int height, List<Node> publishers, List<Box> queues, List<
     public static final int CONSUMER_X = WIDTH - NODE_WIDTH;
 
     /**
-     * A service.
+     * A service, or a system beyond a bridge.
      *
+     * @param name empty for a system beyond a bridge
      * @param hue the number of its colour, which is the same in both columns
      * @param edges paths to or from its queues
      */
-    public record Node(String name, String label, String detail, String href, int hue, int y, List<String> edges) {}
+    public record Node(
+            String name, String title, String label, String detail, String href, int hue, int y, List<String> edges) {}
 
     /**
      * A queue, or the folded queues of a service.

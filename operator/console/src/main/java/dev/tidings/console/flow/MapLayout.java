@@ -7,6 +7,7 @@ import static dev.tidings.console.flow.FlowMap.QUEUE_WIDTH;
 import static dev.tidings.console.flow.FlowMap.QUEUE_X;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Places the parts of a {@link FlowMap}. Queues are grouped by their service, and each publisher stands near its queues.
@@ -55,6 +57,7 @@ final class MapLayout {
     private final List<Box> boxes = new ArrayList<>();
     private final List<Node> consumers = new ArrayList<>();
     private final Map<String, List<Box>> targets = new HashMap<>();
+    private final List<Origin> entering = new ArrayList<>();
     private int bottom = TOP;
     private int folded;
 
@@ -70,7 +73,7 @@ final class MapLayout {
         page.queues().stream()
                 .sorted(comparing(QueueFlow::name))
                 .collect(groupingBy(QueueFlow::service, TreeMap::new, toList()))
-                .forEach((service, queues) -> addGroup(service, queues, drawn));
+                .forEach((service, queues) -> addGroups(service, queues, drawn));
         var publishers = publishers();
         int lowest = publishers.isEmpty() ? 0 : publishers.getLast().y() + NODE_HEIGHT;
         return new FlowMap(Math.max(bottom - NODE_GAP, lowest) + 2, publishers, boxes, consumers, folded);
@@ -90,7 +93,29 @@ final class MapLayout {
                 || queue.waiting().count() + queue.queue().retries().count() >= PILE;
     }
 
-    private void addGroup(String service, List<QueueFlow> queues, Set<QueueFlow> drawn) {
+    /** A drawn forwarder leads to the other system, and not to its service. */
+    private void addGroups(String service, List<QueueFlow> queues, Set<QueueFlow> drawn) {
+        var leaving = queues.stream()
+                .filter(each -> each.queue().bridge().forwardsTo() != null && drawn.contains(each))
+                .toList();
+        var staying = queues.stream().filter(each -> !leaving.contains(each)).toList();
+        if (!staying.isEmpty())
+            addGroup(service, staying, drawn, (y, edges) -> node(service, consuming(service), y, edges));
+        for (var each : leaving) {
+            var to = requireNonNull(each.queue().bridge().forwardsTo());
+            addGroup(service, List.of(each), drawn, (y, edges) -> outside(each, to, "forwarded by ", y, edges));
+        }
+    }
+
+    /** Makes a node at a height. */
+    private interface Place {
+        Node at(int y, List<String> edges);
+    }
+
+    /** A node of the first column, with the boxes to which it leads. */
+    private record Origin(List<Box> targets, Place place) {}
+
+    private void addGroup(String service, List<QueueFlow> queues, Set<QueueFlow> drawn, Place consumer) {
         int top = bottom;
         int first = boxes.size();
         if (queues.stream().filter(each -> !drawn.contains(each)).count() == 1) drawn.addAll(queues);
@@ -105,15 +130,19 @@ final class MapLayout {
         var edges = boxes.subList(first, boxes.size()).stream()
                 .map(box -> curve(QUEUE_X + QUEUE_WIDTH, box.middle(), CONSUMER_X, middle))
                 .toList();
-        consumers.add(node(service, consuming(service), middle - NODE_HEIGHT / 2, edges));
+        consumers.add(consumer.at(middle - NODE_HEIGHT / 2, edges));
         bottom = top + height + NODE_GAP;
     }
 
     private void add(Box box, List<QueueFlow> queues) {
         boxes.add(box);
+        var queue = queues.getFirst();
+        var from = queue.queue().bridge().acceptsFrom();
+        if (from != null && !box.name().isEmpty())
+            entering.add(new Origin(List.of(box), (y, edges) -> outside(queue, from, "accepted by ", y, edges)));
         bottom += box.height() + BOX_GAP;
         queues.stream()
-                .flatMap(queue -> queue.publishers().stream())
+                .flatMap(each -> each.publishers().stream())
                 .distinct()
                 .forEach(publisher -> targets.computeIfAbsent(publisher, any -> new ArrayList<>())
                         .add(box));
@@ -169,31 +198,32 @@ final class MapLayout {
 
     /** Puts each publisher as near to the middle of its queues as the others allow. */
     private List<Node> publishers() {
-        var sorted = page.publishers().stream()
+        var known = page.publishers().stream()
                 .filter(each -> !each.publications().isEmpty()
                         || each.backlogs().outbox().count() > 0)
+                .map(each -> new Origin(
+                        targets.getOrDefault(each.name(), List.of()),
+                        (y, edges) -> node(each.name(), outbox(each.backlogs().outbox()), y, edges)));
+        var sorted = Stream.concat(known, entering.stream())
                 .sorted(comparingDouble(this::wanted))
                 .toList();
         var nodes = new ArrayList<Node>();
         int free = TOP;
         for (int i = 0; i < sorted.size(); i++) {
-            var service = sorted.get(i);
+            var origin = sorted.get(i);
             int lowest = bottom - (sorted.size() - i) * (NODE_HEIGHT + NODE_GAP);
-            int y = Math.max(free, Math.min(lowest, (int) wanted(service) - NODE_HEIGHT / 2));
-            var edges = targets.getOrDefault(service.name(), List.of()).stream()
+            int y = Math.max(free, Math.min(lowest, (int) wanted(origin) - NODE_HEIGHT / 2));
+            var edges = origin.targets().stream()
                     .map(box -> curve(NODE_WIDTH, y + NODE_HEIGHT / 2, QUEUE_X, box.middle()))
                     .toList();
-            nodes.add(node(service.name(), outbox(service.backlogs().outbox()), y, edges));
+            nodes.add(origin.place().at(y, edges));
             free = y + NODE_HEIGHT + NODE_GAP;
         }
         return nodes;
     }
 
-    private double wanted(ServiceFlow publisher) {
-        return targets.getOrDefault(publisher.name(), List.of()).stream()
-                .mapToInt(Box::middle)
-                .average()
-                .orElse(bottom);
+    private double wanted(Origin origin) {
+        return origin.targets().stream().mapToInt(Box::middle).average().orElse(bottom);
     }
 
     private static String outbox(Waiting outbox) {
@@ -204,8 +234,14 @@ final class MapLayout {
 
     private Node node(String service, String detail, int y, List<String> edges) {
         var href = Links.to("flow", "service", service);
-        return new Node(
-                service, shortened(view.nameOf(service), 28), detail, href, services.indexOf(service) % HUES, y, edges);
+        var name = view.nameOf(service);
+        return new Node(service, name, shortened(name, 28), detail, href, services.indexOf(service) % HUES, y, edges);
+    }
+
+    private Node outside(QueueFlow queue, String system, String verb, int y, List<String> edges) {
+        var href = Links.to("flow/queue", "service", queue.service(), "queue", queue.name());
+        var detail = shortened(verb + view.nameOf(queue.service()), 32);
+        return new Node("", system, shortened(system, 28), detail, href, HUES - 1, y, edges);
     }
 
     private static String curve(int fromX, int fromY, int toX, int toY) {

@@ -32,6 +32,9 @@ final class InstanceFindings {
                 Sentences.count(trouble.count(), "handler") + " of " + trouble.name() + " did not return.";
             case QUEUE_SHARED -> "The queue " + trouble.name() + " " + trouble.reason() + ".";
             case POOL_HELD -> "The queue " + trouble.name() + " holds others up: " + trouble.reason() + ".";
+            case SINK_FAILS ->
+                "The sink of " + trouble.name() + " fails. The oldest event has waited for " + ageOf(trouble) + "."
+                        + reason;
             case TICK_FAILS -> "The recurring message " + trouble.name() + " is not published." + reason;
             case BROKER_REFUSES -> "The broker refuses " + trouble.name() + "." + reason;
             case BROKER_BLOCKED -> "The broker takes no messages." + reason;
@@ -40,10 +43,14 @@ final class InstanceFindings {
         };
     }
 
+    private static String ageOf(Trouble trouble) {
+        return Ages.text(Objects.requireNonNullElse(trouble.age(), Duration.ZERO));
+    }
+
     private record Words(boolean isOfQueue, String what, String remedy) {}
 
     private static @Nullable Words words(TroubleKind kind, Trouble trouble) {
-        var age = Ages.text(Objects.requireNonNullElse(trouble.age(), Duration.ZERO));
+        var age = ageOf(trouble);
         return switch (kind) {
             case QUEUE_LATE ->
                 new Words(
@@ -68,6 +75,12 @@ final class InstanceFindings {
                         trouble.reason(),
                         "Enlarge the pool, lower this queue's concurrency, or make the slow calls before the first SQL"
                                 + " statement.");
+            case SINK_FAILS ->
+                new Words(
+                        true,
+                        "its sink fails, and the oldest event has waited for " + age + ": " + trouble.reason(),
+                        "Repair the system to which the queue forwards. The events wait without a limit, and then leave in"
+                                + " order.");
             case HANDLERS_STUCK ->
                 new Words(
                         false,

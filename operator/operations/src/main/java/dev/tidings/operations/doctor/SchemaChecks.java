@@ -72,6 +72,7 @@ final class SchemaChecks {
                     QUEUE_SHARED,
                     HANDLERS_STUCK,
                     POOL_HELD,
+                    SINK_FAILS,
                     TICK_FAILS,
                     QUEUE_MOVING,
                     QUEUE_RENAMED,

@@ -42,7 +42,9 @@ public final class FlowJson {
         node.put("service", queue.service())
                 .put("queue", queue.name())
                 .put("state", queue.state().code())
-                .put("consumers", queue.consumers());
+                .put("consumers", queue.consumers())
+                .put("acceptsFrom", queue.queue().bridge().acceptsFrom())
+                .put("forwardsTo", queue.queue().bridge().forwardsTo());
         put(node, "waiting", queue.waiting());
         put(node, "retries", queue.queue().retries());
         put(node, "deadLetters", queue.queue().deadLetters());

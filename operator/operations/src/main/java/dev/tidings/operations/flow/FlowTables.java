@@ -4,12 +4,14 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.tidings.Pauses.Pause;
+import dev.tidings.internal.bridge.BridgeNotes;
 import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.operations.ByIndex;
 import dev.tidings.operations.Service;
 import dev.tidings.operations.flow.ServiceFlow.Backlogs;
 import dev.tidings.operations.flow.ServiceFlow.Binding;
+import dev.tidings.operations.flow.ServiceFlow.Bridge;
 import dev.tidings.operations.flow.ServiceFlow.Publication;
 import dev.tidings.operations.flow.ServiceFlow.Queue;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
@@ -18,6 +20,7 @@ import dev.tidings.spi.store.Backlog.Place;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +34,11 @@ public final class FlowTables {
 
     private static final String SERVICE = """
         select array(select consumer from {schema}.inbox_consumer),
-               (select count(*) from {schema}.outbox_relay where expires_at > clock_timestamp())""";
+               (select count(*) from {schema}.outbox_relay where expires_at > clock_timestamp()),
+               has_table_privilege(to_regclass('{schema}.service_broker_note'), 'select')""";
+
+    private static final String BRIDGES =
+            "select key, value from {schema}.service_broker_note where key like 'bridge-%'";
 
     /**
      * An age needs the rows themselves, a count only an index. So the age of this many rows or more is that of the one
@@ -111,6 +118,7 @@ public final class FlowTables {
     private final Map<String, List<Announced>> announced;
     private final Map<String, Recorded> recorded = new HashMap<>();
     private final Map<String, List<Bound>> bound = new HashMap<>();
+    private final Map<String, String> bridges = new HashMap<>();
 
     private FlowTables(Service service) throws SQLException {
         pauses = service.store().pauses().list().stream().collect(toMap(Pause::queue, pause -> pause));
@@ -128,6 +136,7 @@ public final class FlowTables {
         var outline = service.query(SERVICE, Outline::of).getFirst();
         var tables = new FlowTables(service);
         var publications = tables.readRecords(service);
+        if (outline.hasNotes()) tables.readBridges(service);
         boolean isRecorded = !publications.isEmpty() || !tables.recorded.isEmpty();
         var queues = tables.queues(outline.consumers());
         return new ServiceFlow(service.name(), isRecorded, outline.relays(), queues, publications, tables.totals());
@@ -141,6 +150,13 @@ public final class FlowTables {
                 PUBLICATIONS,
                 row -> new Publication(
                         row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getBoolean(5)));
+    }
+
+    private void readBridges(Service service) throws SQLException {
+        for (var note : service.query(BRIDGES, row -> Map.entry(row.getString(1), row.getString(2)))) {
+            var otherSide = BridgeNotes.otherSideIn(note.getValue(), Instant.now());
+            if (otherSide != null) bridges.put(note.getKey(), otherSide);
+        }
     }
 
     private List<Queue> queues(List<String> consumers) {
@@ -164,7 +180,8 @@ public final class FlowTables {
                 bindings(name),
                 at(Place.RETRIES, name).plus(at(Place.BLOCKED, name)),
                 new Waiting(dead.count(), shared(Place.DEAD_LETTERS).isMinimum(), dead.oldest()),
-                record.lateBy());
+                record.lateBy(),
+                new Bridge(bridges.get(BridgeNotes.ACCEPTS + name), bridges.get(BridgeNotes.FORWARDS + name)));
     }
 
     /** Announcements stand in for the bindings that an earlier release does not record. */
@@ -216,9 +233,9 @@ public final class FlowTables {
         return Waiting.NONE;
     }
 
-    private record Outline(List<String> consumers, int relays) {
+    private record Outline(List<String> consumers, int relays, boolean hasNotes) {
         static Outline of(ResultSet row) throws SQLException {
-            return new Outline(List.of((String[]) row.getArray(1).getArray()), row.getInt(2));
+            return new Outline(List.of((String[]) row.getArray(1).getArray()), row.getInt(2), row.getBoolean(3));
         }
     }
 

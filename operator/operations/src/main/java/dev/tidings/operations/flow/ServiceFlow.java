@@ -40,7 +40,17 @@ public record ServiceFlow(
             List<Binding> bindings,
             Waiting retries,
             Waiting deadLetters,
-            @Nullable Duration lateBy) {}
+            @Nullable Duration lateBy,
+            Bridge bridge) {}
+
+    /**
+     * The systems beside the transport with which a queue exchanges messages.
+     *
+     * @param acceptsFrom the source of a recently accepted message; null if there was none
+     * @param forwardsTo the broker's name, or {@code sink} for the application's own; null unless the queue forwards
+     */
+    public record Bridge(
+            @Nullable String acceptsFrom, @Nullable String forwardsTo) {}
 
     /** @param isObserved whether an instance has published the type; otherwise the service only declares it */
     public record Publication(String type, String kind, String exchange, String routingKey, boolean isObserved) {}

@@ -1,5 +1,7 @@
 package dev.tidings.spring.test;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.tidings.ConfigurationException;
 import dev.tidings.Tidings;
 import dev.tidings.eventstore.Projection;
@@ -9,6 +11,7 @@ import dev.tidings.spi.Transactions;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spring.TidingsAutoConfiguration;
 import dev.tidings.spring.TidingsDataSource;
+import dev.tidings.spring.internal.bridge.BrokerSinks;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,8 @@ final class TestBeans implements BeanDefinitionRegistryPostProcessor {
                 brokers.getFirst(),
                 RecordingBroker.class,
                 () -> new RecordingBroker(beans.getBean(InMemoryBroker.class), encodings));
+        namesOf(beans, BrokerSinks.class).forEach(beans::removeBeanDefinition);
+        define(beans, "tidingsBrokerSinks", BrokerSinks.class, () -> type -> event -> completedFuture(null));
         if (beans.containsBeanDefinition(STORE)) replaceStore(beans);
         // A slice has no servlet container, and must start with the application's properties.
         if (beans.containsBeanDefinition(CONSOLE_REQUIREMENTS)) beans.removeBeanDefinition(CONSOLE_REQUIREMENTS);

@@ -37,6 +37,7 @@ public final class Cluster implements AutoCloseable {
     private final Growth growth = new Growth(this);
     private final KeyTypes keyTypes = new KeyTypes(this);
     private final Compaction compaction = new Compaction(this);
+    private volatile boolean isHosted;
 
     public Cluster(ClientSettings settings, Layout layout) {
         this.settings = settings;
@@ -50,6 +51,15 @@ public final class Cluster implements AutoCloseable {
 
     public ClientSettings settings() {
         return settings;
+    }
+
+    /** Returns whether an instance of Tidings uses this client, and no tool or test. */
+    public boolean isHosted() {
+        return isHosted;
+    }
+
+    void hosted() {
+        isHosted = true;
     }
 
     public Layout layout() {

@@ -51,6 +51,7 @@ public final class RegistryKeeper {
 
     public void serve(HostedService hosted) {
         service = hosted;
+        cluster.hosted();
         var notes = hosted.notes();
         if (notes == null || hosted.queues().isEmpty()) return;
         own = new OwnEntries(new RegistryTable(notes), cluster.layout());

@@ -11,15 +11,20 @@ record Fetched(long offset, IncomingMessage message) {
     /** The usual heap of a message beside its body. */
     private static final int OVERHEAD = 500;
 
-    /** @param ownTopic stands for the default exchange */
+    /**
+     * @param ownTopic stands for the default exchange
+     * @param isForHandlers whether the headers tell the record's place
+     */
     static Fetched of(
             ConsumerRecord<byte[], byte[]> record,
             @Nullable String routingKey,
             Topic topic,
             String queue,
-            String ownTopic) {
+            String ownTopic,
+            boolean isForHandlers) {
         var exchange = topic.name().equals(ownTopic) ? "" : topic.name();
-        return new Fetched(record.offset(), Records.incoming(record, routingKey, queue, exchange, topic.id()));
+        var message = Records.incoming(record, routingKey, queue, exchange, topic.id());
+        return new Fetched(record.offset(), isForHandlers ? Records.withPlace(message, record) : message);
     }
 
     long bytes() {

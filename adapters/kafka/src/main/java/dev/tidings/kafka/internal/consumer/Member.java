@@ -148,7 +148,7 @@ final class Member implements ConsumerRebalanceListener {
                 var verdict =
                         id.topic().equals(ownTopic) ? BindingFilter.Verdict.DELIVER : filter.judge(id.topic(), key);
                 if (verdict == BindingFilter.Verdict.DELIVER)
-                    wanted.add(Fetched.of(record, key, partition.topic(), queue, ownTopic));
+                    wanted.add(Fetched.of(record, key, partition.topic(), queue, ownTopic, cluster.isHosted()));
                 if (verdict != BindingFilter.Verdict.UNKNOWN) continue;
                 to = record.offset();
                 source.seek(id, to);

@@ -144,8 +144,13 @@ public final class TemporaryReader extends QueueReader {
             var all = records.records(id);
             var wanted = all.stream()
                     .filter(record -> isWanted(record, address))
-                    .map(record ->
-                            Fetched.of(record, Records.routingKey(record), partition.topic(), queue, replies.name()))
+                    .map(record -> Fetched.of(
+                            record,
+                            Records.routingKey(record),
+                            partition.topic(),
+                            queue,
+                            replies.name(),
+                            cluster.isHosted()))
                     .toList();
             dispatcher.change(() -> partition.fetched(wanted, all.getLast().offset() + 1));
         }

@@ -152,6 +152,17 @@ public final class Records {
                 queue, exchange, exchange.isEmpty() ? queue : exchange, properties, ConnectJson.value(body));
     }
 
+    /** Adds the topic, the partition and the offset. They are texts, because a store would change a number's class. */
+    public static IncomingMessage withPlace(IncomingMessage message, ConsumerRecord<?, ?> record) {
+        var headers = new HashMap<>(message.properties().headers());
+        headers.put("kafka-topic", record.topic());
+        headers.put("kafka-partition", Integer.toString(record.partition()));
+        headers.put("kafka-offset", Long.toString(record.offset()));
+        var properties = message.properties().headers(headers);
+        return new IncomingMessage(
+                message.queue(), message.exchange(), message.routingKey(), properties, message.body());
+    }
+
     private static Map<String, Object> headersOf(
             ConsumerRecord<byte[], byte[]> record, Function<byte[], Object> reader) {
         var headers = new HashMap<String, Object>();

@@ -10,6 +10,7 @@ import dev.tidings.internal.consumer.pipeline.Attempt;
 import dev.tidings.internal.consumer.pipeline.AttemptOutcome;
 import dev.tidings.internal.consumer.pipeline.HandlerTimeoutException;
 import dev.tidings.internal.consumer.pipeline.NotBegunException;
+import dev.tidings.internal.handler.NotForwardedException;
 import dev.tidings.internal.handler.OtherVersionException;
 import dev.tidings.internal.retention.ForgottenException;
 import dev.tidings.internal.subscription.RetryPolicy;
@@ -45,6 +46,7 @@ public final class FailureClassifier {
     static final String HANDLER_FAILED = "handler-failed";
     private static final String PROCESS_DIED = "its-process-died";
     private static final String TOO_OLD = "too-old-to-deduplicate";
+    private static final String SINK_REFUSED = "sink-refused";
     private static final String INTERNAL_ERROR = "fault";
 
     /** The first time, another message may have killed the process. The second time, this one ran alone. */
@@ -115,6 +117,7 @@ public final class FailureClassifier {
             case ForgottenException e -> dead(FailureReport.deadLetter(attempt.number(), TOO_OLD, LogText.of(e), e));
             case UnknownTypeException e -> later(attempt, unknownType(attempt, e));
             case OtherVersionException e -> later(attempt, e);
+            case NotForwardedException e -> notForwarded(attempt, e.failure(), e.delay());
             default -> {
                 if (stopping.timeIsUp()) yield new AttemptOutcome.Wait(OUTAGE_WAIT, failure);
                 var symptom = Symptom.of(failure, comesBack);
@@ -124,6 +127,17 @@ public final class FailureClassifier {
                 yield postponed(symptom, failure);
             }
         };
+    }
+
+    /** The forwarder has judged the failure, and it uses no attempt. */
+    private AttemptOutcome notForwarded(Attempt attempt, Throwable failure, @Nullable Duration delay) {
+        if (stopping.timeIsUp()) return new AttemptOutcome.Wait(OUTAGE_WAIT, failure);
+        logIfNew(attempt, failure);
+        return new AttemptOutcome.Failed(
+                delay == null
+                        ? FailureReport.deadLetter(
+                                attempt.number(), SINK_REFUSED, FailureReport.detailOf(failure), failure)
+                        : FailureReport.retry(attempt.number() - 1, failure, delay));
     }
 
     private static AttemptOutcome postponed(Symptom symptom, Throwable failure) {

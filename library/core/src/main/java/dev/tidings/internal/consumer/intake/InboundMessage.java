@@ -161,7 +161,9 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
      * @param transaction gives the connection for the keys; null to take one from the pool
      */
     public final Message<?> forHandler(Content read, @Nullable Supplier<Connection> transaction) {
-        return read.isPersonal() ? reader.readAgain(withAttributes(), transaction) : requireNonNull(read.message());
+        var message =
+                read.isPersonal() ? reader.readAgain(withAttributes(), transaction) : requireNonNull(read.message());
+        return message.withHeaders(incoming().properties().headers());
     }
 
     /** Decodes the message for its place in the order. An unreadable record still has its key. */

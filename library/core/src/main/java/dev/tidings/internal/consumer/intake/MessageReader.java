@@ -93,6 +93,12 @@ public record MessageReader(
         return completed(ForeignRecords.keyed(message, incoming), incoming);
     }
 
+    /** Returns the subject under which the queue will handle a CloudEvent, or null. */
+    public @Nullable String subjectOf(IncomingMessage incoming) {
+        var message = decode(incoming, handled.typesFor(incoming)).message();
+        return message == null ? null : completed(message, incoming).subject();
+    }
+
     private Message<?> completed(Message<?> message, IncomingMessage incoming) {
         return subjects.completed(message, handled.types(), incoming, format);
     }

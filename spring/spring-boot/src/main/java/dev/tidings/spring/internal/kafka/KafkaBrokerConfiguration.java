@@ -2,6 +2,7 @@ package dev.tidings.spring.internal.kafka;
 
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.internal.messaging.Declarations;
+import dev.tidings.spring.internal.properties.ForwardProperties;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
 import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import dev.tidings.spring.internal.properties.TidingsProperties;
@@ -25,7 +26,7 @@ public class KafkaBrokerConfiguration {
     @Bean
     @ConditionalOnMissingBean
     Broker tidingsBroker(TidingsProperties properties, ApplicationContext context) {
-        requireAdapter(context);
+        requireAdapter("tidings.broker.type", "is kafka", context);
         var settings = properties.broker();
         refuse("uri", StringUtils.hasText(settings.uri()), "spring.kafka.bootstrap-servers");
         refuse("ssl-bundle", StringUtils.hasText(settings.sslBundle()), "spring.kafka.ssl.bundle");
@@ -54,11 +55,17 @@ public class KafkaBrokerConfiguration {
         };
     }
 
-    private static void requireAdapter(ApplicationContext context) {
+    /** Returns a client for the forwarders of a service on another transport. */
+    public static Broker ofSink(TidingsProperties properties, ApplicationContext context) {
+        requireAdapter(ForwardProperties.KEY, "has an entry to kafka", context);
+        return KafkaSettings.builder(properties, context).build();
+    }
+
+    private static void requireAdapter(String key, String value, ApplicationContext context) {
         if (!ClassUtils.isPresent("dev.tidings.kafka.KafkaBroker", context.getClassLoader()))
             throw new InvalidPropertyException(
-                    "tidings.broker.type",
-                    "is kafka, but the adapter for Kafka is missing",
+                    key,
+                    value + ", but the adapter for Kafka is missing",
                     "Add the dependency dev.tidings:tidings-kafka.");
     }
 

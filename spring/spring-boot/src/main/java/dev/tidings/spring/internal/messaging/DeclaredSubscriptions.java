@@ -46,7 +46,7 @@ public final class DeclaredSubscriptions {
                     .filter(each -> !each.isEmpty())
                     .toArray(String[]::new));
         if (annotation.broadcast()) queue = queue.broadcast(new Announcement(events, queue.queue()));
-        if (method.type() == RawData.class) {
+        if (method.type() == RawData.class || method.isSink()) {
             addPatterns(queue, method, placeholders);
         } else {
             addType(queue, method, placeholders);
@@ -80,11 +80,14 @@ public final class DeclaredSubscriptions {
 
     @SuppressWarnings("unchecked") // the method takes RawData
     private void addPatterns(Subscription queue, SubscribeMethod method, UnaryOperator<String> placeholders) {
-        var handler = (MessageHandler<RawData>) (MessageHandler<?>) method.handler();
+        var handler = method.isSink() ? null : (MessageHandler<RawData>) (MessageHandler<?>) method.handler();
         var pattern = placeholders.apply(method.annotation().pattern());
         try {
             for (var exchange : method.annotation().exchange())
-                put(queue.onPattern(placeholders.apply(exchange), pattern, handler));
+                put(
+                        handler == null
+                                ? queue.forward(placeholders.apply(exchange), pattern, method::send)
+                                : queue.onPattern(placeholders.apply(exchange), pattern, handler));
         } catch (ConfigurationException e) {
             throw new ConfigurationException("@Subscribe method " + method + ": " + e.getMessage(), e);
         }
@@ -96,6 +99,10 @@ public final class DeclaredSubscriptions {
             claim(subscription.queue(), key, "the Subscription bean '" + beanName + "'");
         put(subscription);
         lowerConcurrency(subscription.queue(), subscription.concurrency());
+    }
+
+    public void addForwarder(Subscription ofProperties) {
+        put(ofProperties);
     }
 
     /** @throws InvalidPropertyException if a setting names a queue without a subscription */

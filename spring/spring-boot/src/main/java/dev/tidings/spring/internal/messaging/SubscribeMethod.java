@@ -1,6 +1,7 @@
 package dev.tidings.spring.internal.messaging;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.ForwardedEvent;
 import dev.tidings.Message;
 import dev.tidings.RawData;
 import dev.tidings.Transaction;
@@ -15,7 +16,9 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
@@ -72,13 +75,14 @@ public final class SubscribeMethod implements MethodHandler {
         this.hasOwnTransactional = annotations.isPresent(Transactional.class)
                 || annotations.isPresent("jakarta.transaction.Transactional");
         requireCallable();
-        requireInTransaction();
+        if (!isSink()) requireInTransaction();
         this.takesList = List.of(method.getParameterTypes()).contains(List.class);
         this.arguments = IntStream.range(0, method.getParameterCount())
                 .mapToObj(this::argument)
                 .toList();
-        this.type = handledType();
-        requirePatternFits();
+        this.type = isSink() ? ForwardedEvent.class : handledType();
+        if (isSink()) requireSinkFits();
+        else requirePatternFits();
     }
 
     /** @throws ConfigurationException if the method cannot handle messages */
@@ -94,6 +98,11 @@ public final class SubscribeMethod implements MethodHandler {
 
     boolean takesList() {
         return takesList;
+    }
+
+    /** Returns whether the method is the sink of a forwarder. */
+    boolean isSink() {
+        return List.of(method.getParameterTypes()).contains(ForwardedEvent.class);
     }
 
     boolean isOf(String bean) {
@@ -128,10 +137,21 @@ public final class SubscribeMethod implements MethodHandler {
         var bean = beans.getBean(beanName);
         if (bean instanceof ScopedObject scoped) bean = scoped.getTargetObject();
         if (bean != watched) AspectWatch.addTo(bean, true);
+        try (var unused = AspectWatch.Handling.begin(method, messages.size(), tx)) {
+            invoke(bean, argumentsOf(messages, tx));
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the constructor has checked the return type
+    CompletionStage<Void> send(ForwardedEvent event) throws Exception {
+        return (CompletionStage<Void>) invoke(beans.getBean(beanName), event);
+    }
+
+    private Object invoke(Object bean, Object... values) throws Exception {
         var invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         invocable.setAccessible(true);
-        try (var unused = AspectWatch.Handling.begin(method, messages.size(), tx)) {
-            invocable.invoke(bean, argumentsOf(messages, tx));
+        try {
+            return invocable.invoke(bean, values);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error error) throw error;
             if (e.getCause() instanceof Exception exception) throw exception;
@@ -180,6 +200,7 @@ public final class SubscribeMethod implements MethodHandler {
         int modifiers = method.getModifiers();
         if (Modifier.isPrivate(modifiers) || Modifier.isStatic(modifiers) || Modifier.isFinal(modifiers))
             throw invalid("is " + Modifier.toString(modifiers) + "; it must be neither private, static nor final");
+        if (isSink()) return;
         if (method.getReturnType() != void.class)
             throw invalid("returns " + method.getReturnType().getSimpleName() + "; it must return void");
         if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
@@ -220,6 +241,18 @@ public final class SubscribeMethod implements MethodHandler {
                     + " use REQUIRED");
     }
 
+    private void requireSinkFits() {
+        var result = ResolvableType.forMethodReturnType(method, beanClass).as(CompletionStage.class);
+        if (method.getParameterCount() > 1 || result.resolveGeneric(0) != Void.class)
+            throw invalid("takes a ForwardedEvent; it must take nothing else, and return a CompletionStage<Void> that"
+                    + " completes when the other side has the event");
+        if (annotation().exchange().length == 0
+                || annotation().pattern().isEmpty()
+                || annotation().routingKeys().length > 0)
+            throw invalid("takes a ForwardedEvent; say which events it gets, such as exchange = \"order.events\","
+                    + " pattern = \"#\", without routingKeys");
+    }
+
     private void requirePatternFits() {
         if (type == RawData.class && takesList)
             throw invalid("takes a List of RawData; it must take one Message<RawData>");
@@ -237,6 +270,12 @@ public final class SubscribeMethod implements MethodHandler {
         Class<?> found = null;
         for (int i = 0; i < arguments.size(); i++) {
             if (arguments.get(i) == Argument.TRANSACTION) continue;
+            if (Stream.of(method.getParameters()[i].getAnnotations())
+                            .anyMatch(each ->
+                                    each.annotationType().getSimpleName().matches("Headers?"))
+                    && !isMessage(i))
+                throw invalid(
+                        "has a parameter with @Header. Take a Message of the event instead, and call headers() on it");
             var type = messageType(i);
             if (found != null && !(type.isRecord() || type.isSealed()))
                 throw invalid("cannot take " + type.getName() + " beside " + found.getName()
@@ -246,6 +285,10 @@ public final class SubscribeMethod implements MethodHandler {
         }
         if (found == null) throw invalid("takes no message; it must take a record or a Message of it");
         return found;
+    }
+
+    private boolean isMessage(int index) {
+        return arguments.get(index) == Argument.MESSAGE || data(index).toClass().isRecord();
     }
 
     private Class<?> messageType(int index) {

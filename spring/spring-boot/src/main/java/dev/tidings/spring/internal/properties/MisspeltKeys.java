@@ -43,6 +43,7 @@ public final class MisspeltKeys {
     }
 
     private static void check(String key, List<String> known) {
+        if (known.stream().anyMatch(each -> key.startsWith(each + "["))) return; // a part of a list's entry
         var nearest = known.stream()
                 .min(Comparator.comparingInt(each -> edits(key, each)))
                 .orElseThrow();

@@ -37,6 +37,8 @@ import org.springframework.util.unit.DataSize;
  *     read both spellings. Default: only the names of the components, for writing and reading.
  * @param subscriptions Settings of a subscribed queue, such as '"email.user.created.queue".concurrency',
  *     '.at-least-once' or '.batched'.
+ * @param forward Events that leave for a second broker. Each entry has a 'queue', 'to' ('kafka' or 'rabbitmq'), an
+ *     'exchange' and a 'pattern'.
  * @param broker The transport: RabbitMQ, PostgreSQL or Kafka.
  * @param store Outbox and inbox.
  * @param personalData Encryption of record components with @Personal.
@@ -60,6 +62,7 @@ public record TidingsProperties(
         @Nullable String transactionManager,
         @Nullable MemberNames memberNames,
         @DefaultValue Map<String, String> subscriptions,
+        @DefaultValue List<ForwardProperties> forward,
         @DefaultValue Broker broker,
         @DefaultValue Store store,
         @DefaultValue PersonalData personalData,

@@ -63,7 +63,7 @@ public record BrokerLogin(
     }
 
     /** The application's provider then belongs to Spring AMQP, and its secret must not reach the URI's broker. */
-    private static boolean hasOtherBroker(ApplicationContext context) {
+    static boolean hasOtherBroker(ApplicationContext context) {
         return SpringRabbitProperties.of(context.getEnvironment()).isSet() || RabbitDetails.find(context) != null;
     }
 

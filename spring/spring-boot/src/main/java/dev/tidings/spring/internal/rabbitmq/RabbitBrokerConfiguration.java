@@ -3,6 +3,7 @@ package dev.tidings.spring.internal.rabbitmq;
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.internal.messaging.Declarations;
 import dev.tidings.spring.internal.messaging.EventClasses;
+import dev.tidings.spring.internal.properties.ForwardProperties;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
 import dev.tidings.spring.internal.properties.ListenerConcurrency;
 import dev.tidings.spring.internal.properties.Starters;
@@ -32,6 +33,16 @@ public class RabbitBrokerConfiguration {
                     "Set it to postgres or kafka, or add the dependency com.rabbitmq:amqp-client."
                             + " dev.tidings:tidings-spring-boot-starter-rabbitmq brings it, and the adapter.");
         return RabbitSettings.broker(properties, events, context);
+    }
+
+    /** Returns a client for the forwarders of a service on another transport. */
+    public static Broker ofSink(TidingsProperties properties, ApplicationContext context) {
+        if (!TidingsProperties.Broker.hasAmqpClient())
+            throw new InvalidPropertyException(
+                    ForwardProperties.KEY,
+                    "has an entry to rabbitmq, but the adapter for RabbitMQ or its client is missing",
+                    "Add the dependencies dev.tidings:tidings-rabbitmq and com.rabbitmq:amqp-client.");
+        return RabbitSettings.ofSink(properties, context);
     }
 
     @Bean

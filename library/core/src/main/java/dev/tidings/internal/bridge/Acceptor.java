@@ -1,0 +1,84 @@
+package dev.tidings.internal.bridge;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.Limits;
+import dev.tidings.Subscription;
+import dev.tidings.internal.consumer.intake.MessageReader;
+import dev.tidings.internal.publish.BinaryHeaders;
+import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.internal.text.OrderKey;
+import dev.tidings.internal.transaction.OwnedTransaction;
+import dev.tidings.internal.transaction.UnitOfWork;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.store.PendingMessage;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Stores foreign messages in the outbox. Each goes straight to its queue, so no forwarder can send it back. Thread-safe. */
+public final class Acceptor {
+
+    private final Map<String, QueueSubscription> queues = new TreeMap<>();
+    private final Map<String, MessageReader> readers;
+    private final ForeignFormat foreign;
+    private final UnitOfWork unitOfWork;
+    private final BridgeNotes notes;
+
+    /** @param unitOfWork joins no transaction of the application, because its caller acks when it returns */
+    public record Parts(
+            MessageFormat format, Limits limits, UnitOfWork unitOfWork, BridgeNotes notes, Environment environment) {}
+
+    /** @param readers by queue */
+    public Acceptor(List<Subscription> subscriptions, Map<String, MessageReader> readers, Parts parts) {
+        for (var each : subscriptions)
+            if (!QueueSubscription.from(each).isOwn()) queues.put(each.queue(), QueueSubscription.from(each));
+        this.readers = readers;
+        this.foreign = new ForeignFormat(parts.format(), parts.limits(), parts.environment());
+        this.unitOfWork = parts.unitOfWork();
+        this.notes = parts.notes();
+    }
+
+    public void accept(String queue, Received received) throws Exception {
+        var subscription = subscriptionOf(queue);
+        var message = foreign.encode(queue, received);
+        var outgoing = new OutgoingMessage("", queue, message.properties(), message.body());
+        var pending = new PendingMessage(outgoing, orderOf(message, subscription), true);
+        unitOfWork.call(null, tx -> {
+            requireNonNull(OwnedTransaction.behind(tx)).publishEncoded(pending);
+            return pending;
+        });
+        notes.accepted(queue, String.valueOf(message.properties().appId()));
+    }
+
+    /** The outbox and Kafka keep the order only by a key, so an ordered queue must find the subject before them. */
+    private @Nullable String orderOf(IncomingMessage message, QueueSubscription subscription) {
+        var given = BinaryHeaders.subjectIn(message.properties());
+        if (given != null || !subscription.isOrdered()) return given;
+        var derived = requireNonNull(readers.get(subscription.queue())).subjectOf(message);
+        return derived != null ? derived : OrderKey.asSubject(subscription.queue());
+    }
+
+    private QueueSubscription subscriptionOf(String queue) {
+        var subscription = queues.get(queue);
+        if (subscription == null)
+            throw refusal(queue, "this service has no subscription to it. Its queues are " + queues.keySet() + ".");
+        if (!subscription.handlers().sinks().isEmpty())
+            throw refusal(queue, "it forwards events, so messages could loop. Accept them into a queue with handlers.");
+        if (subscription.isBroadcast())
+            throw refusal(queue, "it is a broadcast. Accept them into another queue, and publish an event there.");
+        if (subscription.bareRules().isAlways())
+            throw refusal(queue, "it is always bare, and would ignore their ids. Accept them into another queue.");
+        return subscription;
+    }
+
+    private static ConfigurationException refusal(String queue, String why) {
+        return new ConfigurationException("Cannot accept messages for the queue '" + LogText.of(queue) + "': " + why);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.tidings.internal.bridge;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.Sink;
+import dev.tidings.Subscription;
+import dev.tidings.Trouble;
+import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageTypes;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Turns the sinks of an instance's subscriptions into handlers. Thread-safe after the assembly. */
+public final class Forwarders {
+
+    private final Broker own;
+    private final MessageFormat format;
+    private final Environment environment;
+    private final OtherBrokers brokers;
+    private final List<Forwarder> forwarders = new ArrayList<>();
+    private final List<Runnable> declarations = new ArrayList<>();
+
+    /** @param own the service's transport, as the builder got it */
+    public Forwarders(URI source, Broker own, MessageTypes types, MessageFormat format, Environment environment) {
+        this.own = own;
+        this.format = format;
+        this.environment = environment;
+        this.brokers = new OtherBrokers(source, types, environment);
+    }
+
+    /**
+     * Returns the subscription with a handler for each sink.
+     *
+     * @throws ConfigurationException if a setting does not fit a forwarder
+     */
+    @SuppressWarnings("ReferenceEquality") // two clients may be equal
+    public Subscription resolve(Subscription declared) {
+        var subscription = QueueSubscription.from(declared);
+        var sinks = subscription.handlers().sinks();
+        if (sinks.isEmpty()) return declared;
+        requireFit(subscription);
+        sinks.forEach((pattern, sink) -> {
+            if (!(sink instanceof BrokerSink(var broker))) return;
+            if (broker == own)
+                throw refusal(subscription, "to the service's own broker, which has these events already. Remove it.");
+            declarations.add(() -> brokers.declare(broker, pattern.exchange()));
+        });
+        var forwarder = new Forwarder(subscription, format, brokers, environment);
+        forwarders.add(forwarder);
+        return subscription.forwardingBy(forwarder::handlerOf, forwarder.breaker);
+    }
+
+    private static void requireFit(QueueSubscription subscription) {
+        var handlers = subscription.handlers();
+        if (!handlers.byType().isEmpty()
+                || handlers.byPattern().size() > handlers.sinks().size())
+            throw refusal(
+                    subscription,
+                    "and has other handlers, which an outage would stop too. Give it a queue of its own.");
+        if (subscription.isBroadcast())
+            throw refusal(subscription, "and is a broadcast, which loses events. Remove one.");
+        if (subscription.batch() > 1)
+            throw refusal(subscription, "and is batched. Remove batched: it sends for many subjects at once anyway.");
+        if (subscription.circuitBreaker() != null)
+            throw refusal(subscription, "and so has a circuit breaker of its own. Remove circuitBreaker(…) from it.");
+    }
+
+    private static ConfigurationException refusal(Subscription subscription, String why) {
+        return new ConfigurationException("Subscription " + subscription.queue() + " forwards events " + why);
+    }
+
+    /** Returns a name for the other side, for people. */
+    static String nameOf(Sink sink) {
+        return sink instanceof BrokerSink(var broker) ? broker.system() : "sink";
+    }
+
+    /** Connects to the brokers of the sinks in the background. */
+    public void start() {
+        declarations.forEach(Runnable::run);
+    }
+
+    public List<Trouble> troubles() {
+        return forwarders.stream()
+                .flatMap(each -> Stream.ofNullable(each.breaker.trouble()))
+                .toList();
+    }
+
+    public void close() {
+        brokers.close();
+    }
+}

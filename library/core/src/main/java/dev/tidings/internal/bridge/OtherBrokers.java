@@ -1,0 +1,93 @@
+package dev.tidings.internal.bridge;
+
+import dev.tidings.Subscription;
+import dev.tidings.UnavailableException;
+import dev.tidings.internal.background.AllSteps;
+import dev.tidings.internal.change.TopologyWatch;
+import dev.tidings.internal.ports.HostedService;
+import dev.tidings.internal.ports.Port;
+import dev.tidings.internal.ports.TopologyRecords;
+import dev.tidings.internal.text.LogText;
+import dev.tidings.spi.Broker;
+import dev.tidings.spi.Environment;
+import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.Topology;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The brokers behind the sinks of one instance. It prepares each as for a service that only publishes. Thread-safe. */
+final class OtherBrokers {
+
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+    private static final Duration DECLARES_WITHIN = Duration.ofSeconds(5);
+
+    private final URI source;
+    private final MessageTypes types;
+    private final Environment environment;
+
+    // Guarded by this. A latch opens when the broker has answered the declaration of its exchange.
+    private final IdentityHashMap<Broker, Map<String, CountDownLatch>> exchanges = new IdentityHashMap<>();
+    private boolean isClosed;
+
+    OtherBrokers(URI source, MessageTypes types, Environment environment) {
+        this.source = source;
+        this.types = types;
+        this.environment = environment;
+    }
+
+    /** Starts the broker and declares the exchange, without waiting. */
+    synchronized CountDownLatch declare(Broker broker, String exchange) {
+        if (isClosed) throw new UnavailableException("Tidings is closed");
+        return exchanges.computeIfAbsent(broker, this::start).computeIfAbsent(exchange, name -> {
+            var answered = new CountDownLatch(1);
+            var unused = broker.declare(Topology.empty().exchange(name)).whenComplete((done, failure) -> {
+                // The exchange may be usable as it is. If not, each send says why.
+                if (failure != null)
+                    log.warn("exchange of a sink not declared, exchange={}: {}", name, LogText.of(failure));
+                answered.countDown();
+            });
+            return answered;
+        });
+    }
+
+    private Map<String, CountDownLatch> start(Broker broker) {
+        var declared = Port.DECLARED_TYPES.in(broker);
+        if (declared != null) declared.declare(types);
+        HostedService.introduce(broker, true, null, List.of());
+        var known = Port.KNOWN_TOPOLOGY.in(broker);
+        if (known != null) {
+            known.begin(TopologyWatch.markerOf(source), () -> {});
+            known.remember(TopologyRecords.Past.NONE);
+        }
+        broker.start();
+        return new HashMap<>();
+    }
+
+    /** @throws UnavailableException if no event may leave yet */
+    void awaitExchange(Broker broker, String exchange) throws InterruptedException {
+        if (!environment.await(declare(broker, exchange), DECLARES_WITHIN))
+            throw new UnavailableException("no connection to " + broker.system() + ": " + broker.status());
+        var known = Port.KNOWN_TOPOLOGY.in(broker);
+        if (known != null && known.isHolding())
+            throw new UnavailableException(
+                    broker.system() + " may have lost its data, so its subscribers get time to bind their queues");
+    }
+
+    void close() {
+        List<Runnable> steps;
+        synchronized (this) {
+            isClosed = true;
+            steps = exchanges.keySet().stream()
+                    .<Runnable>map(each -> each::close)
+                    .toList();
+        }
+        AllSteps.run(steps);
+    }
+}

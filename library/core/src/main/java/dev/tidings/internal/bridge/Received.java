@@ -1,0 +1,20 @@
+package dev.tidings.internal.bridge;
+
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unchecked values of a {@link dev.tidings.ForeignMessage}.
+ *
+ * @param source null if the body must be a CloudEvent
+ */
+@SuppressWarnings("ArrayRecordComponent") // the body goes to the outbox untouched
+public record Received(
+        @Nullable String source,
+        @Nullable String id,
+        @Nullable String type,
+        @Nullable String subject,
+        @Nullable Instant time,
+        Map<String, String> headers,
+        byte[] body) {}
