@@ -73,6 +73,21 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sqs</artifactId>
+      <version>2.59.7</version>
+    </dependency>
+    <dependency>
+      <groupId>org.elasticmq</groupId>
+      <artifactId>elasticmq-rest-sqs_2.13</artifactId>
+      <version>1.6.11</version>
+    </dependency>
+    <dependency>
+      <groupId>com.standardwebhooks</groupId>
+      <artifactId>standardwebhooks</artifactId>
+      <version>1.3.0</version>
+    </dependency>
     <!-- The compiler looks for the annotations of PostgreSQL's driver. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
@@ -92,6 +107,9 @@
         <module>spring-jpa</module>
         <module>beside-spring-amqp</module>
         <module>beside-spring-kafka</module>
+        <module>kafka-outside</module>
+        <module>sqs</module>
+        <module>webhooks</module>
         <module>own-classes</module>
         <module>modules</module>
         <module>saga</module>

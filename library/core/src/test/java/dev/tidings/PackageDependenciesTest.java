@@ -17,6 +17,7 @@ import dev.tidings.internal.saga.SagaDefinition;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.saga.Saga;
+import dev.tidings.spi.Broker;
 import dev.tidings.spi.Transactions;
 
 /**
@@ -54,6 +55,7 @@ class PackageDependenciesTest {
             // A static factory of an interface names its implementation.
             .ignoreDependency(type(Subscription.class), type(QueueSubscription.class))
             .ignoreDependency(type(Sink.class), type(BrokerSink.class))
+            .ignoreDependency(type(Sink.class), type(Broker.class))
             .ignoreDependency(type(Transactions.class), type(JdbcTransactions.class))
             .ignoreDependency(type(Saga.class), type(SagaDefinition.class));
 

@@ -48,6 +48,7 @@ final class QueueMeters {
             "kept-answer",
             "too-old-to-deduplicate",
             "its-process-died",
+            "sink-refused",
             "unstorable",
             "fault");
 

@@ -185,6 +185,9 @@ class DocumentationTest {
                 "spring/spring-boot/src/test",
                 "spring/spring-boot-test/src/test",
                 "development/e2e/src/test/resources/modulith/new/src/main",
+                "examples/kafka-outside/src/main",
+                "examples/sqs/src/main",
+                "examples/webhooks/src/main",
                 "shop/src/test",
                 "shop/src/main"))
             for (var source : files(ROOT.resolve(place).resolve("java"), ".java"))

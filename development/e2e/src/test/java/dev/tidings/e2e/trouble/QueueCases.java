@@ -15,6 +15,7 @@ import static dev.tidings.internal.trouble.TroubleKind.SUBJECTS_LATE;
 import static java.util.Map.entry;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.Backoff;
 import dev.tidings.PublishOptions;
 import dev.tidings.Subscription;
 import dev.tidings.deadletter.ReplayPace;
@@ -40,6 +41,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
@@ -66,6 +68,7 @@ final class QueueCases {
                 entry(OVER_AGE_BUDGET, QueueCases::retryBeyondBudget),
                 entry(HANDLERS_STUCK, QueueCases::handlerIgnoresTimeout),
                 entry(TroubleKind.POOL_HELD, QueueCases::slowQueuesHoldThePool),
+                entry(TroubleKind.SINK_FAILS, QueueCases::peerIsAway),
                 entry(CIRCUIT_BREAKER_OPEN, QueueCases::breakerWithSlowProbes));
     }
 
@@ -219,6 +222,19 @@ final class QueueCases {
     }
 
     /** The breaker opens, and is half-open as long as its probe takes. */
+    private static Remedy peerIsAway(Ward ward) throws Exception {
+        var forwarder = Subscription.of("to-peer")
+                .retry(Backoff.fixed(Duration.ofSeconds(1)))
+                .forward("user.events", "#", event -> {
+                    ward.mail.send();
+                    return CompletableFuture.completedFuture(null);
+                });
+        ward.start(builder -> builder.types(UserCreated.class).subscribe(forwarder));
+        ward.mail.fail(new ConnectException("the peer is away"));
+        ward.publish(ADA);
+        return ward.mail::work;
+    }
+
     private static Remedy breakerWithSlowProbes(Ward ward) throws Exception {
         var config = CircuitBreakerConfig.custom()
                 .slidingWindowSize(1)

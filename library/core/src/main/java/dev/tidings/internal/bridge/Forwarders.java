@@ -5,19 +5,26 @@ import dev.tidings.Sink;
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
 import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns the sinks of an instance's subscriptions into handlers. Thread-safe after the assembly. */
 public final class Forwarders {
 
+    private static final Logger log = LoggerFactory.getLogger(Subscription.class);
+
     private final Broker own;
+    private final MessageTypes types;
     private final MessageFormat format;
     private final Environment environment;
     private final OtherBrokers brokers;
@@ -27,6 +34,7 @@ public final class Forwarders {
     /** @param own the service's transport, as the builder got it */
     public Forwarders(URI source, Broker own, MessageTypes types, MessageFormat format, Environment environment) {
         this.own = own;
+        this.types = types;
         this.format = format;
         this.environment = environment;
         this.brokers = new OtherBrokers(source, types, environment);
@@ -43,15 +51,34 @@ public final class Forwarders {
         var sinks = subscription.handlers().sinks();
         if (sinks.isEmpty()) return declared;
         requireFit(subscription);
+        sinks.keySet().forEach(pattern -> warnIfUnknown(subscription, pattern));
         sinks.forEach((pattern, sink) -> {
             if (!(sink instanceof BrokerSink(var broker))) return;
             if (broker == own)
-                throw refusal(subscription, "to the service's own broker, which has these events already. Remove it.");
+                throw refusal(
+                        subscription,
+                        "to the service's own broker, which has these events already. Give Sink.to(…) another."
+                                + " In Spring, that one must not be a bean, because a Broker bean is the transport.");
             declarations.add(() -> brokers.declare(broker, pattern.exchange()));
         });
         var forwarder = new Forwarder(subscription, format, brokers, environment);
         forwarders.add(forwarder);
         return subscription.forwardingBy(forwarder::handlerOf, forwarder.breaker);
+    }
+
+    /** A misspelt name would forward nothing, and no event would be missed anywhere. */
+    private void warnIfUnknown(Subscription subscription, RoutePattern pattern) {
+        var routes = types.all().stream()
+                .filter(MessageType::isBound)
+                .flatMap(type -> type.exchanges().stream().map(each -> new RoutePattern(each, type.routingKey())))
+                .toList();
+        if (!routes.isEmpty() && routes.stream().noneMatch(pattern::overlaps))
+            log.warn(
+                    "forwarder matches no event of this service, queue={} pattern={}; correct it, unless another service"
+                            + " publishes such events. This service has {}",
+                    subscription.queue(),
+                    pattern,
+                    routes.stream().limit(10).toList());
     }
 
     private static void requireFit(QueueSubscription subscription) {

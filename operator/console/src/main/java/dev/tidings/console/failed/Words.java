@@ -42,6 +42,8 @@ public final class Words {
             case "too-old-to-deduplicate" ->
                 "The service cannot tell any more whether the message has taken effect. Check that first.";
             case "its-process-died" -> "The process ended during its attempts. A replay may end it again.";
+            case "sink-refused" ->
+                "The other system has refused the event. Edit it, or replay it once that system takes it.";
             case "cancelled" -> "A person cancelled its retries. Replay it, or discard it.";
             default -> "";
         };

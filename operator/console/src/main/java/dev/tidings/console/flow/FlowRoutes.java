@@ -23,7 +23,8 @@ public final class FlowRoutes {
         {"at": "2026-01-31T12:00:00Z",
          "services": [{"service": "orders", "relays": 1, "publishes": ["order.placed"], "outbox": WAITING,
                        "retries": WAITING, "deadLetters": WAITING, "activeSagas": WAITING, "stuckSagas": WAITING}],
-         "queues": [{"service": "mails", "queue": "mails.queue", "state": "consumed", "consumers": 1, "waiting": WAITING,
+         "queues": [{"service": "mails", "queue": "mails.queue", "state": "consumed", "consumers": 1,
+                     "acceptsFrom": "urn:billing", "forwardsTo": "kafka", "waiting": WAITING,
                      "retries": WAITING, "deadLetters": WAITING, "from": [{"service": "orders", "type": "order.placed"}]}],
          "outages": []}""".replace("WAITING", "{\"count\": 3, \"exact\": true, \"oldestMillis\": 1200}");
 

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.EventType;
+import dev.tidings.ForeignMessage;
 import dev.tidings.Subscription;
 import dev.tidings.console.TestConsole;
 import dev.tidings.console.sample.Rows;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,6 +46,31 @@ class FlowPagesTest {
         assertThat(page.select("[style]")).isEmpty();
         assertThat(settledJson(console.viewer(), "api/v1/flow").at("/queues/0/from"))
                 .hasToString("[{\"service\":\"orders\",\"type\":\"order.placed\"}]");
+    }
+
+    @Test
+    void the_map_shows_where_events_leave_and_enter(TestConsole console) {
+        var orders = console.run(
+                ORDERS,
+                tidings -> tidings.subscribe(Subscription.of("in.queue").on(OrderPlaced.class, (order, context) -> {}))
+                        .subscribe(Subscription.of("out.queue")
+                                .forward("order.events", "#", event -> CompletableFuture.completedFuture(null))));
+        orders.accept("in.queue", ForeignMessage.of("urn:shop", "1", "order.placed", "{\"order\":\"a\"}"));
+        await().until(() -> console.database().count("select count(*) from orders.service_broker_note") == 2);
+
+        var page = settled(console.viewer(), "flow");
+
+        assertThat(page.select(".map-publisher.map-outside text").eachText())
+                .containsExactly("urn:shop", "accepted by orders");
+        assertThat(page.select(".map-consumer.map-outside text").eachText())
+                .containsExactly("sink", "forwarded by orders");
+        assertThat(page.select("#queues tbody th").eachText())
+                .containsExactly(
+                        "in.queue From urn:shop to orders", "out.queue No known publisher, to orders, and on to sink");
+        assertThat(settledJson(console.viewer(), "api/v1/flow")
+                        .at("/queues/1/forwardsTo")
+                        .asString())
+                .isEqualTo("sink");
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 public record PostgresBrokerNotes(Database database, Schema schema) implements BrokerNotes {
 
-    /** Only a service on Kafka, or with several exchanges for a type, needs rights on it. */
+    /** Only a service on Kafka, with a bridge, or with several exchanges for a type, needs rights on it. */
     public static final String TABLE = "service_broker_note";
 
     private static final String READ = "select key, value from {schema}.service_broker_note";

@@ -1,6 +1,6 @@
 package dev.tidings.testkit.contract.sink;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The rules for a {@link Sink}, one test case per rule. To test your own, implement this interface in a JUnit test class
- * that has a real peer. {@code docs/guide/bridge.md} has an example.
+ * that has a real peer. {@code examples/sqs} has an example.
  */
 @Timeout(Patience.LONGEST_CASE)
 public interface SinkContract {
@@ -52,7 +52,7 @@ public interface SinkContract {
         var event = SampleEvent.about("order-2");
         try (var frozen = freezePeer()) {
             var result = send(event);
-            var failure = catchThrowable(() -> result.get(2, SECONDS));
+            var failure = catchThrowable(() -> result.get(2_000, MILLISECONDS));
             result.cancel(true);
             assertThat(failure)
                     .withFailMessage(
