@@ -89,6 +89,8 @@
     <junit.version>6.1.3</junit.version>
     <netcrusher.version>0.10</netcrusher.version>
     <jsoup.version>1.24.1</jsoup.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <elasticmq.version>1.6.11</elasticmq.version>
     <selenium.version>4.55.0</selenium.version>
     <axe.version>4.11.1</axe.version>
 

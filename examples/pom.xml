@@ -76,12 +76,12 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sqs</artifactId>
-      <version>2.59.7</version>
+      <version>${aws-sdk.version}</version>
     </dependency>
     <dependency>
       <groupId>org.elasticmq</groupId>
       <artifactId>elasticmq-rest-sqs_2.13</artifactId>
-      <version>1.6.11</version>
+      <version>${elasticmq.version}</version>
     </dependency>
     <dependency>
       <groupId>com.standardwebhooks</groupId>

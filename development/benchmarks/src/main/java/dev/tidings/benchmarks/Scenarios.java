@@ -22,6 +22,9 @@ import dev.tidings.benchmarks.scenario.Scenario;
 import dev.tidings.benchmarks.scenario.Size;
 import dev.tidings.benchmarks.scenario.WaitingSagas;
 import dev.tidings.benchmarks.scenario.console.ConsoleCost;
+import dev.tidings.benchmarks.scenario.kafka.BridgeBacklog;
+import dev.tidings.benchmarks.scenario.kafka.BridgeEffect;
+import dev.tidings.benchmarks.scenario.kafka.BridgeWaiting;
 import dev.tidings.benchmarks.scenario.kafka.KafkaBacklog;
 import dev.tidings.benchmarks.scenario.kafka.KafkaConsume;
 import dev.tidings.benchmarks.scenario.kafka.KafkaEffect;
@@ -82,6 +85,9 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new KafkaConsume(),
             new KafkaWaiting(),
             new KafkaBacklog(),
+            new BridgeEffect(),
+            new BridgeWaiting(),
+            new BridgeBacklog(),
             new ConsoleCost());
 
     /**

@@ -100,7 +100,7 @@ public final class DatabaseStage implements AutoCloseable {
     }
 
     /** Creates a schema for queues, and returns the address for contenders that use it as their broker. */
-    Place queues(String schema) throws SQLException {
+    public Place queues(String schema) throws SQLException {
         create(schema, PostgresBroker.script(schema));
         return place(Place.queuesIn(schema));
     }

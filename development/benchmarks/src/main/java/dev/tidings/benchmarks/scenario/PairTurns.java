@@ -52,7 +52,7 @@ public final class PairTurns implements AutoCloseable {
     }
 
     /** Starts another publisher for the same subscriber. */
-    Pair beside(Pair pair, Library publisher) {
+    public Pair beside(Pair pair, Library publisher) {
         return new Pair(pair.subscriber, crew.add(publisher, pair.place, pair.release), pair.place, pair.release);
     }
 
@@ -87,7 +87,7 @@ public final class PairTurns implements AutoCloseable {
                 : " The lanes moved during the run, so a standby did not always stand by.";
         return ScenarioResult.ofTails(
                 scenario.name() + " latency",
-                CommitToEffect.ofLatencies(PER_SECOND) + note,
+                CommitToEffect.ofLatencies(PER_SECOND) + (ours.isEmpty() ? "" : note),
                 baseline.apply(series),
                 series);
     }

@@ -35,6 +35,7 @@ public enum Service {
     EXTERNALIZER(KafkaStack.Publishing.class),
     KAFKA_LISTENER(KafkaStack.Subscribing.class),
     KAFKA_PUBLISHER(WithTidingsOnKafka.Publishing.class),
+    FORWARDER(WithBridge.class),
     KAFKA_SUBSCRIBER(
             WithTidingsOnKafka.IS_EARLIER
                     ? WithTidingsOnKafka.SubscribingEarlier.class
@@ -119,7 +120,7 @@ public enum Service {
                         + SpringStack.MESSAGES_PER_ACK + " messages";
             case EXTERNALIZER -> KafkaStack.versions() + ", JDBC registry with only its primary key";
             case KAFKA_LISTENER -> "@KafkaListener with @Transactional and a row against duplicates";
-            case PUBLISHER, KAFKA_PUBLISHER ->
+            case PUBLISHER, KAFKA_PUBLISHER, FORWARDER ->
                 "Spring Boot " + SpringBootVersion.getVersion() + ", @Transactional and Publisher";
             case SUBSCRIBER, KAFKA_SUBSCRIBER -> "@Subscribe";
             case REGISTRY ->
@@ -140,6 +141,7 @@ public enum Service {
         if (this == REGISTRY) settings.putAll(WithModulith.SETTINGS);
         if (this == SCHEDULER) settings.putAll(WithScheduler.SETTINGS);
         if (this == EXTERNALIZER) settings.putAll(KafkaStack.PUBLISHING);
+        if (this == FORWARDER) settings.putAll(WithBridge.SETTINGS);
         if (this == KAFKA_LISTENER) settings.putAll(KafkaStack.SUBSCRIBING);
         var prefix = "bench." + applicationName() + ".";
         for (var key : System.getProperties().stringPropertyNames())
@@ -158,7 +160,7 @@ public enum Service {
             case EXTERNALIZER ->
                 AutoConfigurations.only(BOOT_KAFKA, "org.springframework.modulith.", KafkaStack.MODULE + ".");
             case KAFKA_LISTENER -> AutoConfigurations.only(BOOT_KAFKA);
-            case KAFKA_PUBLISHER, KAFKA_SUBSCRIBER -> AutoConfigurations.only(BOOT_KAFKA, "dev.tidings.");
+            case KAFKA_PUBLISHER, KAFKA_SUBSCRIBER, FORWARDER -> AutoConfigurations.only(BOOT_KAFKA, "dev.tidings.");
         };
     }
 

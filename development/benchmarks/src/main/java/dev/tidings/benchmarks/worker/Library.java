@@ -1,5 +1,6 @@
 package dev.tidings.benchmarks.worker;
 
+import dev.tidings.Subscription;
 import dev.tidings.benchmarks.contender.BareClient;
 import dev.tidings.benchmarks.contender.BareOutbox;
 import dev.tidings.benchmarks.contender.Contender;
@@ -17,6 +18,7 @@ import dev.tidings.benchmarks.contender.eventstore.AxonEvents;
 import dev.tidings.benchmarks.contender.eventstore.BareEvents;
 import dev.tidings.benchmarks.contender.eventstore.TidingsEvents;
 import dev.tidings.benchmarks.contender.kafka.BareKafka;
+import dev.tidings.benchmarks.contender.kafka.Forwarding;
 import dev.tidings.benchmarks.contender.kafka.TidingsOnKafka;
 import dev.tidings.benchmarks.contender.kafka.WaitingListener;
 import dev.tidings.benchmarks.contender.saga.EventuateSagas;
@@ -57,6 +59,10 @@ public enum Library {
     KAFKA_WAITING("Tidings"),
     KAFKA_WAITING_LISTENER("@KafkaListener"),
     KAFKA_BACKLOG("Tidings"),
+    FORWARDER("Tidings"),
+    SLOW_SINK("Tidings"),
+    SLOW_SINK_ALONE("one send at a time"),
+    FORWARDER_BACKLOG("Tidings"),
     OUTBOX("Tidings"),
     BARE_OUTBOX("bare outbox"),
     GRUELBOX("Transaction Outbox"),
@@ -101,7 +107,7 @@ public enum Library {
 
     /** Returns the options for the heap of its worker. */
     List<String> heap() {
-        return this == KAFKA_BACKLOG
+        return this == KAFKA_BACKLOG || this == FORWARDER_BACKLOG
                 ? List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr")
                 : List.of("-Xmx512m");
     }
@@ -143,6 +149,10 @@ public enum Library {
             case KAFKA_WAITING -> new TidingsOnKafka.Ordered(place);
             case KAFKA_WAITING_LISTENER -> new WaitingListener(place);
             case KAFKA_BACKLOG -> new TidingsOnKafka.Draining(place);
+            case FORWARDER -> new ServiceContender(Service.FORWARDER, place);
+            case SLOW_SINK -> Forwarding.toSlowSink(place, Subscription.DEFAULT_CONCURRENCY);
+            case SLOW_SINK_ALONE -> Forwarding.toSlowSink(place, 1);
+            case FORWARDER_BACKLOG -> Forwarding.toKafka(place);
             case BARE_OUTBOX -> BareOutbox.at(place);
             case GRUELBOX -> GruelboxOutbox.at(place);
             case EVENTS -> new TidingsEvents(place, Schemas.SCHEMA, true);

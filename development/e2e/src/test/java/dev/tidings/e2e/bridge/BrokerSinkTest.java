@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.tidings.BrokerStatus;
 import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Sink;
@@ -16,6 +17,7 @@ import dev.tidings.kafka.KafkaBroker;
 import dev.tidings.testkit.Patience;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.testkit.rabbit.RabbitNode;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,9 +51,7 @@ class BrokerSinkTest {
                 .placeholders(text -> text.replace("${harbour}", harbour.name))
                 .types(Harbour.Loaded.class, Harbour.Weighed.class, Harbour.Left.class));
         for (var event : List.<Record>of(
-                new Harbour.Loaded("Zoë", 1),
-                new Harbour.Weighed("a", java.math.BigDecimal.TEN),
-                new Harbour.Left("b"))) {
+                new Harbour.Loaded("Zoë", 1), new Harbour.Weighed("a", BigDecimal.TEN), new Harbour.Left("b"))) {
             var sent = tidings.callInTransaction(tx -> tx.publish(event));
             direct.publisher()
                     .publish(event, PublishOptions.none().id(sent.id()).time(sent.time()));
@@ -122,6 +122,6 @@ class BrokerSinkTest {
         await().until(() -> harbour.effects().size() == 3);
         assertThat(Harbour.awaitSinkTrouble(tidings).reason()).contains("no connection to kafka");
         tidings.close();
-        assertThat(kafka.status()).isInstanceOf(dev.tidings.BrokerStatus.Stopped.class);
+        assertThat(kafka.status()).isInstanceOf(BrokerStatus.Stopped.class);
     }
 }

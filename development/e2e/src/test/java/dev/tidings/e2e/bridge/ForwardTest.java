@@ -26,10 +26,12 @@ import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresBroker;
 import dev.tidings.spi.InvalidMessageException;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.ConnectException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -244,8 +246,7 @@ class ForwardTest {
                     harbour.builder().propagate("tenant", "x-tenant").subscribe(harbour.forwarder(peer)));
             var events = Map.of(
                     new Harbour.Loaded("Zoë", 1), "{\"ship\":\"Zoë\",\"number\":1}",
-                    new Harbour.Weighed("a\"b", new java.math.BigDecimal("1.10")),
-                            "{\"ship\":\"a\\\"b\",\"tons\":1.10}",
+                    new Harbour.Weighed("a\"b", new BigDecimal("1.10")), "{\"ship\":\"a\\\"b\",\"tons\":1.10}",
                     new Harbour.Left("c"), "{\"ship\":\"c\"}");
 
             events.forEach((record, data) -> {
@@ -275,7 +276,7 @@ class ForwardTest {
 
         @Test
         void personal_data_leaves_encrypted() {
-            var key = java.util.Base64.getEncoder().encodeToString(new byte[32]);
+            var key = Base64.getEncoder().encodeToString(new byte[32]);
             var tidings = harbour.start(
                     harbour.builder().masterKeys(key).types(Boarded.class).subscribe(harbour.forwarder(peer)));
 

@@ -24,6 +24,7 @@ import dev.tidings.e2e.change.Transport;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.testkit.Patience;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class Harbour implements AfterEachCallback {
 
     @BinaryMode
     @EventType(value = "ship.weighed", exchange = EXCHANGE)
-    record Weighed(@Subject String ship, java.math.BigDecimal tons) {}
+    record Weighed(@Subject String ship, BigDecimal tons) {}
 
     @ShortForm
     @EventType(value = "ship.left", exchange = EXCHANGE)

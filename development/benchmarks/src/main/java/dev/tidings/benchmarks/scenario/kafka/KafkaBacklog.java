@@ -37,7 +37,7 @@ public final class KafkaBacklog implements Scenario {
             ProgressLine.tell(this, "publishing " + records + " records");
             stage.fill(records);
             worker.consume();
-            long megabytes = largestHeap(worker, records);
+            long megabytes = largestHeap(this, worker, records);
             var measured = stage.finish(worker, records);
             database.requireInInbox(records);
             return List.of(ScenarioResult.alone(
@@ -50,14 +50,14 @@ public final class KafkaBacklog implements Scenario {
     }
 
     /** Follows the worker to the last record, and returns megabytes. */
-    private long largestHeap(WorkerProcess worker, long records) {
+    static long largestHeap(Scenario scenario, WorkerProcess worker, long records) {
         long largest = 0;
         for (int step = 1; step <= STEPS; step++) {
             long wanted = records * step / STEPS;
             long handled = worker.reach(wanted).messages();
             if (handled < wanted) throw new BenchException("the consumer stands still after " + handled + " records.");
             long megabytes = worker.liveHeap() >> 20;
-            ProgressLine.tell(this, handled + " handled, " + megabytes + " MB in the heap");
+            ProgressLine.tell(scenario, handled + " handled, " + megabytes + " MB in the heap");
             largest = Math.max(largest, megabytes);
         }
         return largest;

@@ -51,6 +51,19 @@ class ShortKafkaRunTest {
         assertThat(outcome.series().getFirst().settings()).containsPattern("a heap of 2[45][0-9] MB");
     }
 
+    @Test
+    void each_scenario_of_the_bridge_forwards_all_events() throws Exception {
+        assertThat(new BridgeEffect().run(ShortRuns.of(0.5)))
+                .hasSize(2)
+                .allSatisfy(outcome -> assertThat(messages(outcome)).hasSize(2).doesNotContain(0L));
+        assertThat(messages(new BridgeWaiting().run(ShortRuns.of(0.5)).getFirst()))
+                .containsExactly(10L, 300L);
+        assertThat(messages(new BridgeBacklog()
+                        .run(new BenchPlan(1, 1, 2_000, 1).warmedAtMost(0))
+                        .getFirst()))
+                .containsExactly(2_000L);
+    }
+
     private static List<Long> messages(ScenarioResult outcome) {
         return outcome.series().stream()
                 .map(series -> series.rounds().getFirst().messages())
