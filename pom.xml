@@ -90,6 +90,9 @@
     <netcrusher.version>0.10</netcrusher.version>
     <jsoup.version>1.24.1</jsoup.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <avro.version>1.12.2</avro.version>
+    <apicurio.version>2.6.13.Final</apicurio.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <elasticmq.version>1.6.11</elasticmq.version>
     <selenium.version>4.55.0</selenium.version>
     <axe.version>4.11.1</axe.version>

@@ -14,7 +14,7 @@
   <name>Tidings: examples</name>
 
   <properties>
-    <compiler.checks>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity</compiler.checks>
+    <compiler.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity</compiler.checks>
   </properties>
 
   <dependencyManagement>
@@ -88,6 +88,16 @@
       <artifactId>standardwebhooks</artifactId>
       <version>1.3.0</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+      <version>${avro.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+      <version>${protobuf.version}</version>
+    </dependency>
     <!-- The compiler looks for the annotations of PostgreSQL's driver. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
@@ -108,6 +118,7 @@
         <module>beside-spring-amqp</module>
         <module>beside-spring-kafka</module>
         <module>kafka-outside</module>
+        <module>codecs</module>
         <module>sqs</module>
         <module>webhooks</module>
         <module>own-classes</module>
@@ -138,6 +149,37 @@
             </configuration>
           </plugin>
           <plugin>
+            <groupId>org.apache.avro</groupId>
+            <artifactId>avro-maven-plugin</artifactId>
+            <version>${avro.version}</version>
+            <configuration>
+              <sourceDirectory>${project.basedir}/codecs/src/main/avro</sourceDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>schema</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>io.github.ascopes</groupId>
+            <artifactId>protobuf-maven-plugin</artifactId>
+            <version>5.1.12</version>
+            <configuration>
+              <protoc>${protobuf.version}</protoc>
+              <sourceDirectories>${project.basedir}/codecs/src/main/proto</sourceDirectories>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>generate</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
@@ -150,6 +192,7 @@
                   <compileSourceRoots>${project.basedir}</compileSourceRoots>
                   <includes>
                     <include>*/src/*/java/**/*.java</include>
+                    <include>target/generated-sources/**/*.java</include>
                   </includes>
                 </configuration>
               </execution>

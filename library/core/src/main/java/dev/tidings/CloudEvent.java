@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import java.net.URI;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.List;
+import java.util.AbstractMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The only implementation of {@link Message}. It is not public, so it can get more components. */
@@ -20,7 +20,6 @@ record CloudEvent<T>(
         String correlationId,
         @Nullable String causationId,
         Map<String, String> extensions,
-        Map<String, Object> headers,
         T data)
         implements Message<T> {
 
@@ -31,23 +30,38 @@ record CloudEvent<T>(
         requireNonNull(time, "time");
         requireNonNull(correlationId, "correlationId");
         requireNonNull(data, "data");
-        extensions = Map.copyOf(extensions);
+        if (!(extensions instanceof WithHeaders)) extensions = Map.copyOf(extensions);
         AttributeRules.require(type, id, source, time, subject, correlationId, causationId, extensions);
     }
 
-    /** Ignores the headers, so that a received message equals the published one. */
     @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof CloudEvent<?> that && content().equals(that.content());
+    public Map<String, Object> headers() {
+        return extensions instanceof WithHeaders delivered ? delivered.headers : Map.of();
     }
 
-    @Override
-    public int hashCode() {
-        return content().hashCode();
-    }
+    /**
+     * The extensions of a delivered message. The headers are no component, because applications compare messages and write
+     * them as JSON, and a header may hold a secret.
+     */
+    static final class WithHeaders extends AbstractMap<String, String> {
 
-    private List<@Nullable Object> content() {
-        return Arrays.asList(id, source, type, time, subject, dataschema, correlationId, causationId, extensions, data);
+        private final Map<String, String> extensions;
+        private final transient Map<String, Object> headers;
+
+        WithHeaders(Map<String, String> extensions, Map<String, ?> headers) {
+            this.extensions = extensions instanceof WithHeaders other ? other.extensions : extensions;
+            this.headers = Map.copyOf(headers);
+        }
+
+        @Override
+        public @Nullable String get(Object name) {
+            return extensions.get(name);
+        }
+
+        @Override
+        public Set<Entry<String, String>> entrySet() {
+            return extensions.entrySet();
+        }
     }
 
     /** Omits the data: personal data must not reach a log. */

@@ -28,6 +28,8 @@ public final class EventClass<T> {
     private final Route route;
     private final @Nullable Function<? super T, ? extends @Nullable Object> subject;
 
+    private final @Nullable Codec<? super T> codec;
+
     private record Route(@Nullable String exchange, List<String> others, String key, Map<String, String> headers) {}
 
     private EventClass(
@@ -35,7 +37,9 @@ public final class EventClass<T> {
             String name,
             String version,
             Route route,
-            @Nullable Function<? super T, ? extends @Nullable Object> subject) {
+            @Nullable Function<? super T, ? extends @Nullable Object> subject,
+            @Nullable Codec<? super T> codec) {
+        this.codec = codec;
         this.type = requireNonNull(type, "type");
         this.name = requireNonNull(name, "name");
         this.version = requireNonNull(version, "version");
@@ -45,12 +49,12 @@ public final class EventClass<T> {
 
     /** Returns a declaration with a name on the wire. Rules and defaults are those of {@link EventType}. */
     public static <T> EventClass<T> of(Class<T> type, String name) {
-        return new EventClass<>(type, name, "", new Route(null, List.of(), name, Map.of()), null);
+        return new EventClass<>(type, name, "", new Route(null, List.of(), name, Map.of()), null, null);
     }
 
     /** Sets the semantic version, for {@linkplain Upcaster upcasters}. */
     public EventClass<T> version(String version) {
-        return new EventClass<>(type, name, version, route, subject);
+        return new EventClass<>(type, name, version, route, subject, codec);
     }
 
     /** Sets the exchange. An empty one sends straight to the queue that the routing key names. */
@@ -81,11 +85,27 @@ public final class EventClass<T> {
 
     /** Sets the function that returns an event's {@link Subject}, or null for none. Default: no subject. */
     public EventClass<T> subject(Function<? super T, ? extends @Nullable Object> subject) {
-        return new EventClass<>(type, name, version, route, requireNonNull(subject, "subject"));
+        return new EventClass<>(type, name, version, route, requireNonNull(subject, "subject"), codec);
+    }
+
+    /**
+     * Sets the codec that writes and reads the body, instead of the mapper for JSON. Messages then have no
+     * {@code __TypeId__}. Such a type cannot have upcasters, and no saga can start with it or wait for it.
+     *
+     * <p>If the codec returns a subclass that has a handler of its own on the queue, that handler runs. So one topic can
+     * carry several types, if you declare their parent too.
+     */
+    public EventClass<T> codec(Codec<? super T> codec) {
+        return new EventClass<>(type, name, version, route, subject, requireNonNull(codec, "codec"));
+    }
+
+    /** Returns the codec, or null for JSON. */
+    public @Nullable Codec<? super T> codec() {
+        return codec;
     }
 
     private EventClass<T> with(Route other) {
-        return new EventClass<>(type, name, version, other, subject);
+        return new EventClass<>(type, name, version, other, subject, codec);
     }
 
     public Class<T> type() {

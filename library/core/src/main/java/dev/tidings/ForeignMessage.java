@@ -42,7 +42,7 @@ public final class ForeignMessage {
     }
 
     /**
-     * Returns a message whose body is its data in JSON. If the body is a whole CloudEvent, its attributes win over those
+     * Returns a message whose body is its data: JSON, or the bytes for a {@link Codec}. If the body is a whole CloudEvent, its attributes win over those
      * that you give, because a broker gives each copy of an event a new id.
      *
      * @param source a URI of up to 255 bytes that names the sender, such as {@code urn:billing}
@@ -82,7 +82,7 @@ public final class ForeignMessage {
 
     /**
      * Sets the subject, by which an ordered queue keeps the order. Default: such a queue takes the {@link Subject} of the
-     * data. It handles all accepted messages without a subject one after the other.
+     * data. Accepted messages without any subject keep their order only while nothing fails.
      */
     public ForeignMessage subject(@Nullable String subject) {
         return new ForeignMessage(identity, body, subject, time, headers);

@@ -1,5 +1,7 @@
 package dev.tidings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,12 @@ public interface ForwardedEvent {
         return message().subject();
     }
 
-    /** Returns the data alone, as the publisher wrote it. */
+    /** Returns the data alone in bytes: the body that a {@link Codec} has written, or else {@link #data()} in UTF-8. */
+    default byte[] bytes() {
+        return data().getBytes(UTF_8);
+    }
+
+    /** Returns the data alone in JSON, as the publisher wrote it. The body of a {@link Codec} is a string in Base64. */
     default String data() {
         return message().data().text();
     }

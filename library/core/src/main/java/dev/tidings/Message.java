@@ -52,7 +52,7 @@ public sealed interface Message<T> permits CloudEvent {
     /**
      * Returns the headers with which the broker has delivered the message, also at a retry. A value is a text, a number, a
      * boolean, an instant, bytes, or a list or a map of these. Empty for a message that no broker has delivered. They do
-     * not count for {@code equals}.
+     * not count for {@code equals}, and a mapper does not write them.
      *
      * <p>Kafka adds the texts {@code kafka-topic}, {@code kafka-partition} and {@code kafka-offset}. A header of Kafka is a
      * text if its bytes are UTF-8, and {@code ce_*} appears as {@code cloudEvents_*}.
@@ -74,7 +74,6 @@ public sealed interface Message<T> permits CloudEvent {
                 correlationId(),
                 causationId(),
                 extensions(),
-                headers(),
                 data);
     }
 
@@ -89,8 +88,7 @@ public sealed interface Message<T> permits CloudEvent {
                 dataschema(),
                 correlationId(),
                 causationId(),
-                extensions(),
-                Map.copyOf(headers),
+                new CloudEvent.WithHeaders(extensions(), headers),
                 data());
     }
 
@@ -182,8 +180,7 @@ public sealed interface Message<T> permits CloudEvent {
                     dataschema,
                     correlationId,
                     causationId,
-                    extensions,
-                    Map.of(),
+                    Map.copyOf(extensions),
                     data);
         }
     }

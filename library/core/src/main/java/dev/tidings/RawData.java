@@ -9,7 +9,7 @@ import static java.util.Objects.requireNonNull;
  * @param exchange the exchange to which the message was published; empty if it was sent straight to the queue
  * @param routingKey the routing key with which it was published
  * @param text the data as the publisher wrote it, without the attributes. In JSON, it is one well-formed value: the text
- *     {@code null} if the message has no data
+ *     {@code null} if the message has no data. The body of a {@link Codec} is a JSON string in Base64
  */
 public record RawData(String exchange, String routingKey, String text) {
 

@@ -3,6 +3,7 @@ package dev.tidings;
 import dev.tidings.internal.bridge.BrokerSink;
 import dev.tidings.spi.Broker;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client of another system, to which a subscription {@linkplain Subscription#forward forwards} events. Must be
@@ -25,7 +26,8 @@ public interface Sink {
     }
 
     /**
-     * Sends one event. The call may block, and runs without a transaction.
+     * Sends one event. The call runs without a transaction. It may block, if an interrupt ends it: wait for a future with
+     * {@code get()}, not with {@code join()}.
      *
      * <p>After a failure, the event comes again, however long the failure lasts. Throw {@link RetryAfter} to choose the
      * time, and {@link EventRefusedException} to make the event a dead letter. Either may also complete the result.
@@ -33,5 +35,5 @@ public interface Sink {
      * @return completes only when the other side has the event for good. Check the answer, if the client reports a
      *     failure in its result, as HTTP clients do. If the time is up, Tidings cancels the result
      */
-    CompletionStage<Void> send(ForwardedEvent event) throws Exception;
+    CompletionStage<? extends @Nullable Void> send(ForwardedEvent event) throws Exception;
 }

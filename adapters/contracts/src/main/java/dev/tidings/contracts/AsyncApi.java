@@ -88,7 +88,9 @@ public final class AsyncApi {
                 schemas.set(
                         className(contract) + "Message",
                         BinaryForm.isShort(contract) ? shortForm(contract) : envelope(contract));
-            addSchemas(schemas, contract);
+            if (BinaryForm.hasCodec(contract))
+                schemas.putObject(className(contract)).put("type", "string").put("format", "binary");
+            else addSchemas(schemas, contract);
         }
         return JSON.writeValueAsString(document) + "\n";
     }
@@ -136,7 +138,8 @@ public final class AsyncApi {
     private static ObjectNode message(Contract contract, String system) {
         var message = JSON.createObjectNode().put("name", contract.type()).put("title", contract.type());
         boolean isBinary = BinaryForm.headersOf(contract).isObject();
-        if (isBinary) message.put("contentType", "application/json").set("headers", headers(contract, system));
+        var ofData = BinaryForm.hasCodec(contract) ? "application/octet-stream" : "application/json";
+        if (isBinary) message.put("contentType", ofData).set("headers", headers(contract, system));
         else if (BinaryForm.isShort(contract)) message.put("contentType", "application/json");
         if (system.equals(KAFKA)) message.putObject("bindings").putObject(KAFKA).set("key", key(contract));
         message.putObject("payload").put("$ref", SCHEMAS + className(contract) + (isBinary ? "" : "Message"));

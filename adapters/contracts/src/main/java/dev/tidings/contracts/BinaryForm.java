@@ -15,11 +15,13 @@ final class BinaryForm {
     private static final String KEYWORD = "x-binary-mode";
 
     private static final String SHORT_FORM = "x-short-form";
+    private static final String CODEC = "x-codec";
 
     private BinaryForm() {}
 
     static ObjectNode addedTo(ObjectNode schema, MessageType type) {
         if (type.isShortForm()) schema.put(SHORT_FORM, true);
+        if (type.codec() != null) schema.put(CODEC, true);
         if (!type.isBinary()) return schema;
         var headers = schema.putObject(KEYWORD);
         new TreeMap<>(type.headers()).forEach(headers::put);
@@ -33,6 +35,10 @@ final class BinaryForm {
 
     static boolean isShort(Contract contract) {
         return contract.data().has(SHORT_FORM);
+    }
+
+    static boolean hasCodec(Contract contract) {
+        return contract.data().has(CODEC);
     }
 
     static void compare(Contract before, Contract now, List<String> warnings) {

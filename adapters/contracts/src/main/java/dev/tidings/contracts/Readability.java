@@ -40,6 +40,8 @@ public sealed interface Readability {
      * @param accepted all versions of the type, from {@link ContractFolder#versions}
      */
     static Readability of(Contract published, String announced, List<Contract> accepted) {
+        if (announced.isEmpty())
+            return new Unknown("not checked: it reads the type without a contract, as with a codec or an own class");
         var reader = Contract.announced(announced);
         return reader == null
                 ? new Unknown("this tool cannot read what the subscriber announced")
@@ -53,6 +55,8 @@ public sealed interface Readability {
 
     private static Readability of(Contract published, Contract reader, List<Contract> accepted) {
         if (!published.takesSameWayAs(reader)) return new Breaks(List.of(Report.notBound(published, reader)));
+        if (BinaryForm.hasCodec(published) || BinaryForm.hasCodec(reader))
+            return new Unknown("not checked: the body belongs to a codec");
         var misfits = Fit.misfits(published.described(), reader.described());
         if (misfits.isEmpty()) return beyondSchema(published, reader, accepted);
         return Version.of(published.version()).compareTo(Version.of(reader.version())) < 0

@@ -55,6 +55,11 @@ final class ClassBinding {
         return types.named(type) != null;
     }
 
+    boolean hasCodec(String name) {
+        var type = types.named(name);
+        return type != null && type.codec() != null;
+    }
+
     JsonParser parser(Utf8 body) {
         return factory.createParser(ObjectReadContext.empty(), body.bytes(), body.offset(), body.length());
     }
@@ -127,6 +132,7 @@ final class ClassBinding {
     /** Does not refuse, because services that all ignore an annotation understand each other. */
     void reportIgnoredAnnotations() {
         types.all().stream()
+                .filter(type -> type.codec() == null)
                 .flatMap(type -> IgnoredAnnotations.in(type.javaClass(), mapper).stream())
                 .distinct()
                 .forEach(ignored -> log.warn(

@@ -1,10 +1,12 @@
 package dev.tidings.json;
 
+import dev.tidings.ConfigurationException;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.TidingsException;
 import dev.tidings.Trouble;
 import dev.tidings.Upcaster;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.json.internal.values.LongNumbers;
 import dev.tidings.json.internal.values.Quoted;
@@ -102,6 +104,8 @@ final class CloudEventsFormat implements MessageFormat {
     @Override
     public Encoded encodeBinary(Message<?> message) {
         var classes = messages.classes();
+        if (classes != null && classes.hasCodec(message.type()))
+            return new Encoded(CodedBody.CONTENT_TYPE, new byte[0]);
         return new Encoded(
                 "application/json",
                 classes != null && classes.maps(message.type())
@@ -142,8 +146,10 @@ final class CloudEventsFormat implements MessageFormat {
     @Override
     public Message<?> decode(IncomingMessage incoming, MessageTypes types) {
         requireReadable(incoming);
-        var body = incoming.body().length == 0 ? NO_DATA : Utf8.of(incoming);
         var headers = BinaryMode.attributesOf(incoming.properties());
+        if (headers != null && CodedMessages.isOne(headers, incoming, types))
+            return CodedMessages.withoutData(new Envelope(Form.BINARY, headers, incoming, uris).header(), types);
+        var body = incoming.body().length == 0 ? NO_DATA : Utf8.of(incoming);
         try (var parser = parser(body, headers)) {
             return decode(parser, body, headers, incoming, types);
         }
@@ -151,6 +157,7 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public String rawData(IncomingMessage incoming) {
+        if (CodedBody.isIn(incoming.properties())) return CodedMessages.asText(incoming.body());
         if (incoming.body().length == 0) return DataText.NONE;
         requireReadable(incoming);
         var body = Utf8.of(incoming);
@@ -204,6 +211,11 @@ final class CloudEventsFormat implements MessageFormat {
 
     @Override
     public MessageFormat mapping(MessageTypes eventClasses) {
+        for (var type : eventClasses.all())
+            if (type.codec() != null && upcasting.hasType(type.name()))
+                throw new ConfigurationException(
+                        type.name() + " has a codec and an upcaster, which can change only JSON."
+                                + " Remove the upcaster, and let the codec read older versions.");
         return with(given -> given.mapping(eventClasses));
     }
 

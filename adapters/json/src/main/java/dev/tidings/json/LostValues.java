@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,8 @@ final class LostValues {
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final Map<Member, Loss> known = new ConcurrentHashMap<>();
 
+    private final Map<Class<?>, Boolean> getsValues = new ConcurrentHashMap<>();
+
     private record Member(Class<?> owner, String name) {}
 
     /** @param text has the remedy, and neither a value nor a key of a map */
@@ -61,17 +64,51 @@ final class LostValues {
         try {
             var given = plain.readValue(json, Object.class);
             var refusal = new Search(true).refusalOf(event, given);
+            watchForEmpty(event, given);
             return refusal == null ? null : new Search(false).refusalOf(event, given);
         } catch (RuntimeException e) {
             return null; // the application's mapper has accepted this JSON, and nothing shows a loss
         }
     }
 
+    /** An envelope around the data has none of a class's names. So may one message, if all fields are optional. */
+    private void watchForEmpty(Object event, @Nullable Object json) {
+        var type = event.getClass();
+        if (Boolean.TRUE.equals(getsValues.get(type))) return;
+        var fields = ClassField.of(type);
+        if (fields.isEmpty() || valuesIn(json) == 0) return;
+        if (!(json instanceof Map<?, ?> members)
+                || members.keySet().stream().anyMatch(fields::containsKey)
+                || reported.stream().anyMatch(property -> property.startsWith(type.getName() + "."))
+                || hasValueOfMessage(event)) getsValues.put(type, true);
+        else if (getsValues.putIfAbsent(type, false) == null) log.warn("{}", getsNoValue(type));
+    }
+
+    private boolean hasValueOfMessage(Object event) {
+        try {
+            var blank = mapper.reader().read(new byte[] {'{', '}'}, event.getClass());
+            var other = mapper.reader().read(new byte[] {'{', '}'}, event.getClass());
+            for (var field : ClassField.of(event.getClass()).values())
+                if (areSame(field.in(blank), field.in(other)) && !areSame(field.in(blank), field.in(event)))
+                    return true;
+            return false;
+        } catch (Exception e) {
+            return true; // the mapper needs a member, so it has got one
+        }
+    }
+
+    private static String getsNoValue(Class<?> type) {
+        return "Handlers get an empty " + type.getName() + ", because its messages have none of its fields."
+                + " If the data is inside an envelope, such as that of SNS, unwrap it";
+    }
+
     List<Trouble> troubles() {
-        return known.values().stream()
-                .map(loss -> TroubleKind.RISKY_SETUP.at(loss.field().toString(), 1, loss.text()))
-                .distinct()
-                .toList();
+        var ofFields = known.values().stream()
+                .map(loss -> TroubleKind.RISKY_SETUP.at(loss.field().toString(), 1, loss.text()));
+        var ofClasses = getsValues.entrySet().stream()
+                .filter(each -> !each.getValue())
+                .map(each -> TroubleKind.RISKY_SETUP.at(each.getKey().getName(), 1, getsNoValue(each.getKey())));
+        return Stream.concat(ofFields, ofClasses).distinct().toList();
     }
 
     private static int valuesIn(@Nullable Object json) {

@@ -33,6 +33,7 @@ record MessageBinding(
 
     /** Reads the value at the parser's current token, and leaves the parser at the value's last token. */
     Object read(JsonParser parser, MessageType type, String place) {
+        if (type.codec() != null) throw CodedMessages.isJson(type);
         if (type.isEventClass()) return mapped().read(parser, type.javaClass(), place);
         var data = records.read(parser, type.dataClass(), place);
         if (nulls != null) nulls.search(type.name(), data);
@@ -46,6 +47,7 @@ record MessageBinding(
     }
 
     void requireReadable(MessageType type) {
+        if (type.codec() != null) return;
         if (type.isEventClass()) mapped().requireReadable(type.javaClass());
         else records.requireReadable(type.dataClass());
     }

@@ -106,6 +106,10 @@ final class Upcasting {
         return new Upcasting(byType, with);
     }
 
+    boolean hasType(String type) {
+        return byType.containsKey(type);
+    }
+
     boolean decrypts() {
         return cipher != null;
     }

@@ -49,6 +49,8 @@ final class QueueMeters {
             "too-old-to-deduplicate",
             "its-process-died",
             "sink-refused",
+            "undecodable",
+            "unencodable",
             "unstorable",
             "fault");
 

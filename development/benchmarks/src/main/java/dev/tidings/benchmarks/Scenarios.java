@@ -25,6 +25,7 @@ import dev.tidings.benchmarks.scenario.console.ConsoleCost;
 import dev.tidings.benchmarks.scenario.kafka.BridgeBacklog;
 import dev.tidings.benchmarks.scenario.kafka.BridgeEffect;
 import dev.tidings.benchmarks.scenario.kafka.BridgeWaiting;
+import dev.tidings.benchmarks.scenario.kafka.KafkaAvro;
 import dev.tidings.benchmarks.scenario.kafka.KafkaBacklog;
 import dev.tidings.benchmarks.scenario.kafka.KafkaConsume;
 import dev.tidings.benchmarks.scenario.kafka.KafkaEffect;
@@ -83,6 +84,7 @@ record Scenarios(List<Scenario> usual, List<Scenario> onRequest) {
             new PostgresHeld(),
             new KafkaEffect(),
             new KafkaConsume(),
+            new KafkaAvro(),
             new KafkaWaiting(),
             new KafkaBacklog(),
             new BridgeEffect(),

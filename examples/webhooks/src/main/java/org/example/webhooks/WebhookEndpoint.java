@@ -16,7 +16,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Takes a partner's signed webhooks, whose body has a type and data. It answers 204 only after the commit. */
+/** Takes a partner's signed webhooks, whose body is a CloudEvent, or has a type and data. It answers 204 only after the commit. */
 public record WebhookEndpoint(Tidings tidings, String queue, Webhook verifier) implements HttpHandler {
 
     private static final Logger log = LoggerFactory.getLogger(WebhookEndpoint.class);
@@ -55,6 +55,7 @@ public record WebhookEndpoint(Tidings tidings, String queue, Webhook verifier) i
 
     private static ForeignMessage messageOf(String id, String body) {
         var payload = JSON.readTree(body);
+        if (payload.has("specversion")) return ForeignMessage.cloudEvent(body); // with its version, for upcasters
         var data = JSON.writeValueAsString(payload.required("data"));
         return ForeignMessage.of(
                 "urn:example:partner", id, payload.required("type").asString(), data);

@@ -20,6 +20,12 @@ import java.util.concurrent.CompletionStage;
 /** Posts each event with a signature. The forwarder's timeout ends a request that gets no answer. */
 public record WebhookSink(HttpClient http, URI endpoint, Webhook signer) implements Sink {
 
+    public WebhookSink {
+        if (http.followRedirects() != HttpClient.Redirect.NEVER)
+            throw new IllegalArgumentException(
+                    "the 200 of a page behind a redirect would count as the partner's confirm");
+    }
+
     @Override
     public CompletionStage<Void> send(ForwardedEvent event) throws WebhookSigningException {
         var body = event.cloudEvent();

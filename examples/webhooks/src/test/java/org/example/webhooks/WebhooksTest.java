@@ -1,6 +1,7 @@
 package org.example.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
 import com.standardwebhooks.Webhook;
@@ -126,6 +127,15 @@ class WebhooksTest {
 
         until(() -> versions.contains(4));
         assertThat(versions).containsExactly(1, 4);
+    }
+
+    @Test
+    void a_client_that_follows_redirects_is_refused() {
+        var following = HttpClient.newBuilder()
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .build();
+
+        assertThatIllegalArgumentException().isThrownBy(() -> new WebhookSink(following, partner.uri(), secret));
     }
 
     private int post(String id, String body, Webhook signer) throws Exception {

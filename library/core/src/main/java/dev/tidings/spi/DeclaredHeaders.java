@@ -29,7 +29,8 @@ final class DeclaredHeaders {
 
     static Map<String, String> of(EventClass<?> declared) {
         var all = new HashMap<>(declared.headers());
-        all.putIfAbsent("__TypeId__", declared.type().getName());
+        if (declared.codec() == null)
+            all.putIfAbsent("__TypeId__", declared.type().getName());
         all.remove("__TypeId__", "");
         return checked(
                 declared.type(),

@@ -26,6 +26,9 @@ public interface MessageFormat {
      * Writes the body of a message in {@linkplain dev.tidings.BinaryMode binary mode}: its data alone. Tidings adds the
      * attributes as headers, and {@link #decode} must read them there. Otherwise as {@link #encode}.
      *
+     * <p>For a type with a {@linkplain MessageType#codec() codec}, Tidings replaces the body with that of the codec.
+     * {@link #decode} then reads only the attributes, and returns {@link UnknownTypeException.Unread} as the data.
+     *
      * @throws ConfigurationException if this format does not support binary mode
      */
     default Encoded encodeBinary(Message<?> message) {

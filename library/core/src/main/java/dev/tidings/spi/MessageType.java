@@ -1,5 +1,6 @@
 package dev.tidings.spi;
 
+import dev.tidings.Codec;
 import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
 import dev.tidings.ShortForm;
@@ -34,7 +35,11 @@ public final class MessageType {
             @Nullable Map<String, String> headers) {}
 
     record Data(
-            Class<?> type, boolean isEventClass, boolean declaresSubject, Function<Object, @Nullable Object> subject) {}
+            Class<?> type,
+            boolean isEventClass,
+            boolean declaresSubject,
+            Function<Object, @Nullable Object> subject,
+            @Nullable Codec<?> codec) {}
 
     MessageType(String name, String version, Kind kind, Route route, Data data) {
         this.name = name;
@@ -98,6 +103,11 @@ public final class MessageType {
     /** Returns whether an {@link EventClass} declares the type. */
     public boolean isEventClass() {
         return data.isEventClass();
+    }
+
+    /** Returns the codec of an {@link EventClass}, or null if the format writes and reads the data. */
+    public @Nullable Codec<?> codec() {
+        return data.codec();
     }
 
     /** Returns the exchange; empty if messages go straight to a queue, as replies do. */

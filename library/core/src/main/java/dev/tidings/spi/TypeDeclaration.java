@@ -79,7 +79,8 @@ final class TypeDeclaration {
                 DeclaredHeaders.of(declared));
         return new TypeDeclaration(type, MessageType.Kind.EVENT, declared.name(), declared.version(), route)
                 .checked(
-                        new MessageType.Data(type, true, declared.declaresSubject(), declared::subjectOf),
+                        new MessageType.Data(
+                                type, true, declared.declaresSubject(), declared::subjectOf, declared.codec()),
                         placeholders);
     }
 
@@ -132,13 +133,18 @@ final class TypeDeclaration {
     private static MessageType.Data dataOf(Class<?> record) {
         ImmutableData.require(record);
         var accessor = subjectAccessor(record);
-        return new MessageType.Data(record, false, accessor != null, data -> {
-            try {
-                return accessor == null ? null : accessor.invoke(data);
-            } catch (ReflectiveOperationException e) {
-                throw new ConfigurationException("Cannot read the @Subject of " + record.getName(), e);
-            }
-        });
+        return new MessageType.Data(
+                record,
+                false,
+                accessor != null,
+                data -> {
+                    try {
+                        return accessor == null ? null : accessor.invoke(data);
+                    } catch (ReflectiveOperationException e) {
+                        throw new ConfigurationException("Cannot read the @Subject of " + record.getName(), e);
+                    }
+                },
+                null);
     }
 
     private MessageType checked(MessageType.Data data, UnaryOperator<String> placeholders) {

@@ -21,6 +21,7 @@ import dev.tidings.spi.store.Store;
 import dev.tidings.spring.internal.bridge.BrokerSinks;
 import dev.tidings.spring.internal.console.ConsoleConfiguration;
 import dev.tidings.spring.internal.kafka.KafkaBrokerConfiguration;
+import dev.tidings.spring.internal.kafka.KafkaCodecs;
 import dev.tidings.spring.internal.messaging.ConsumingLifecycle;
 import dev.tidings.spring.internal.messaging.Declarations;
 import dev.tidings.spring.internal.messaging.DeclaredSubscriptions;
@@ -181,8 +182,13 @@ public final class TidingsAutoConfiguration {
     }
 
     @Bean
-    EventClasses tidingsEventClasses(TidingsProperties properties, ApplicationContext context) {
-        return EventClasses.of(properties, context);
+    KafkaCodecs tidingsKafkaCodecs(ApplicationContext context) {
+        return new KafkaCodecs(context);
+    }
+
+    @Bean
+    EventClasses tidingsEventClasses(TidingsProperties properties, ApplicationContext context, KafkaCodecs codecs) {
+        return EventClasses.of(properties, context, codecs::addTo);
     }
 
     @Bean

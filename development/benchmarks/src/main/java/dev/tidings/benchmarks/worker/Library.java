@@ -17,6 +17,7 @@ import dev.tidings.benchmarks.contender.TidingsContender;
 import dev.tidings.benchmarks.contender.eventstore.AxonEvents;
 import dev.tidings.benchmarks.contender.eventstore.BareEvents;
 import dev.tidings.benchmarks.contender.eventstore.TidingsEvents;
+import dev.tidings.benchmarks.contender.kafka.AvroOnKafka;
 import dev.tidings.benchmarks.contender.kafka.BareKafka;
 import dev.tidings.benchmarks.contender.kafka.Forwarding;
 import dev.tidings.benchmarks.contender.kafka.TidingsOnKafka;
@@ -56,6 +57,8 @@ public enum Library {
     KAFKA("Tidings"),
     KAFKA_BARE("kafka-clients"),
     KAFKA_JSON("kafka-clients with JSON"),
+    AVRO("Tidings"),
+    AVRO_BARE("kafka-clients with Avro"),
     KAFKA_WAITING("Tidings"),
     KAFKA_WAITING_LISTENER("@KafkaListener"),
     KAFKA_BACKLOG("Tidings"),
@@ -146,6 +149,8 @@ public enum Library {
             case KAFKA -> new TidingsOnKafka.Counting(place);
             case KAFKA_BARE -> new BareKafka(place, false);
             case KAFKA_JSON -> new BareKafka(place, true);
+            case AVRO -> AvroOnKafka.warm().byTidings(place);
+            case AVRO_BARE -> AvroOnKafka.warm().byClient(place);
             case KAFKA_WAITING -> new TidingsOnKafka.Ordered(place);
             case KAFKA_WAITING_LISTENER -> new WaitingListener(place);
             case KAFKA_BACKLOG -> new TidingsOnKafka.Draining(place);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.EventClass;
 import dev.tidings.ForeignMessage;
 import dev.tidings.Limits;
 import dev.tidings.Message;
@@ -15,9 +16,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.json.JsonMapper;
 
 class AcceptTest {
 
@@ -57,6 +60,47 @@ class AcceptTest {
         assertThat(harbour.effects()).containsExactly(0, 1, 2);
         assertThat(peer.numbers()).containsExactly(2);
         assertThat(handled.getFirst().source()).hasToString(SOURCE);
+        assertThat(handled.getFirst().headers()).isNotEmpty();
+        assertThat(JsonMapper.shared().writeValueAsString(handled.getFirst()))
+                .as("the JSON that an application writes of a message")
+                .contains("\"extensions\":{},\"data\":")
+                .doesNotContain("headers");
+    }
+
+    @Test
+    void an_own_event_that_comes_back_takes_effect_once() {
+        var peer = new Peer(Peer.WORKING);
+        var tidings =
+                harbour.start(watching(), Subscription.of(harbour.name + ".out").forward(harbour.name, "#", peer));
+        Harbour.publish(tidings, 0, 1, 1);
+        await().until(() -> !peer.sent.isEmpty());
+        var left = peer.sent.getFirst();
+
+        assertThatThrownBy(() ->
+                        tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, left.id(), left.type(), left.data())))
+                .hasMessageContaining("would take effect twice");
+        tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, left.id(), left.type(), left.cloudEvent()));
+
+        Harbour.publish(tidings, 1, 2, 1);
+        await().until(() -> harbour.effects().contains(1));
+        assertThat(harbour.effects()).containsExactly(0, 1);
+    }
+
+    record Moored(@Nullable String ship) {}
+
+    @Test
+    void an_own_class_is_never_handled_empty_in_silence() {
+        var tidings = harbour.start(harbour.builder()
+                .event(EventClass.of(Moored.class, "ship.moored").exchange(harbour.name))
+                .subscribe(Subscription.of(harbour.queue).on(Moored.class, (message, tx) -> {})));
+        assertThatThrownBy(() -> tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "1", "ship.moored", "")))
+                .hasMessageContaining("the body is empty");
+
+        tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "2", "ship.moored", "{\"Message\":\"{}\"}"));
+        await().until(() -> tidings.troubles().toString().contains("inside an envelope"));
+
+        tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "3", "ship.moored", "{\"ship\":\"a\"}"));
+        await().until(() -> !tidings.troubles().toString().contains("inside an envelope"));
     }
 
     @Test

@@ -209,6 +209,20 @@ class ForwardTest {
         }
 
         @Test
+        void the_breaker_closes_although_the_events_that_opened_it_go_on_failing() {
+            var peer = new Peer(event ->
+                    Harbour.numberOf(event) < 12 ? failedFuture(new IOException("status 500")) : completedFuture(null));
+            var tidings = harbour.start(harbour.forwarder(peer));
+            Harbour.publish(tidings, 0, 12, 100);
+            await().until(() -> harbour.count("unhandled") == 12
+                    && tidings.circuitBreakers().containsValue(CircuitBreaker.State.OPEN));
+
+            Harbour.publish(tidings, 12, 30, 100);
+
+            await().until(() -> peer.confirmed.size() == 18);
+        }
+
+        @Test
         void the_other_side_chooses_the_delay() {
             var peer = new Peer(event -> completedFuture(429).thenAccept(status -> {
                 throw new RetryAfter(Duration.ofHours(2));
@@ -218,7 +232,37 @@ class ForwardTest {
 
             await().until(() ->
                     harbour.count("unhandled where attempts = 0 and due_at > now() + interval '1 hour'") == 1);
+            tidings.close();
+            assertThat(Harbour.awaitSinkTrouble(harbour.start(harbour.forwarder(peer)))
+                            .reason())
+                    .contains("PT2H");
             assertThat(peer.sent).hasSize(1);
+        }
+
+        @Test
+        void a_send_that_ignores_its_interrupt_is_a_trouble_and_is_not_overtaken() {
+            var answer = new CompletableFuture<Boolean>();
+            var peer = new Peer(event -> {
+                answer.join();
+                return completedFuture(null);
+            });
+            var tidings = harbour.start(harbour.forwarder(peer).timeout(Duration.ofMillis(100)));
+            Harbour.publish(tidings, 0, 2, 1);
+
+            assertThat(Harbour.awaitSinkTrouble(tidings).reason()).contains("instead of join()");
+            assertThat(peer.sent).hasSize(1);
+            answer.complete(true);
+            await().until(() ->
+                    peer.numbers().contains(1) && Harbour.sinkTrouble(tidings).isEmpty());
+        }
+
+        @Test
+        void the_trouble_names_the_root_cause() {
+            var wrapped = new IllegalStateException("error in handler", new IOException("the key is no byte array"));
+            var tidings = harbour.start(harbour.forwarder(event -> failedFuture(wrapped)));
+            Harbour.publish(tidings, 0, 1, 1);
+
+            assertThat(Harbour.awaitSinkTrouble(tidings).reason()).contains("error in handler", "no byte array");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.tidings.Sink;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** A sink whose behaviour a test chooses. It notes each event that it confirms. */
 final class Peer implements Sink {
@@ -23,7 +24,7 @@ final class Peer implements Sink {
     }
 
     @Override
-    public CompletionStage<Void> send(ForwardedEvent event) throws Exception {
+    public CompletionStage<? extends @Nullable Void> send(ForwardedEvent event) throws Exception {
         sent.add(event);
         return behaviour.send(event).thenRun(() -> confirmed.add(event));
     }

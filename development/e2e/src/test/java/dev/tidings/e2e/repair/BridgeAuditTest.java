@@ -8,6 +8,7 @@ import dev.tidings.ForeignMessage;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.e2e.repair.Company.Office;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,45 @@ class BridgeAuditTest {
                 .as("only the partner knows whether it has sent more")
                 .contains("No archive here has the messages of urn:test:partner")
                 .doesNotContain("are missing");
+    }
+
+    @Test
+    void a_message_through_a_bridge_does_not_make_the_senders_other_messages_missing() throws Exception {
+        var shop = company.open("shop", builder -> builder);
+        var billing = company.found("billing", company.newBroker(), broker -> broker);
+        billing.deploy(builder -> builder.archive(Duration.ofDays(7)).subscribe(Company.noting("billing")));
+        var whole = shop.place(0, 5).getFirst();
+        billing.tidings()
+                .accept(
+                        "billing",
+                        ForeignMessage.of(
+                                        "urn:test:shop",
+                                        whole.id(),
+                                        "order.placed",
+                                        "{\"customer\":\"c0\",\"number\":0}")
+                                .time(whole.time()));
+        accept(billing, 1, 5);
+        billing.awaitEachOnce(5);
+        await().until(() -> billing.count("service_broker_note where key like 'accepted-from %'") == 2);
+        billing.awaitRead("billing");
+
+        assertThat(company.operator().run("audit").output()).doesNotContain("are missing", "restore");
+        billing.stop();
+        assertThat(company.repair("billing")).isZero();
+    }
+
+    @Test
+    void accepted_messages_count_for_their_renamed_queue() throws Exception {
+        var billing = company.open("billing", Company.noting("old"));
+        billing.tidings()
+                .accept("old", ForeignMessage.of("urn:a", "1", "order.placed", "{\"customer\":\"c0\",\"number\":0}"));
+        billing.awaitEachOnce(1);
+        billing.deploy(builder -> builder.archive(Duration.ofDays(7))
+                .subscribe(Company.noting("billing").formerly("old")));
+        await().until(() -> billing.count("service_link") > 0);
+        billing.execute("delete from service_queue where queue = 'old'");
+
+        assertThat(company.operator().run("audit").output()).doesNotContain("in no database here");
     }
 
     private static void accept(Office office, int from, int to) {

@@ -118,6 +118,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
         this.format = KeyedFormat.of(ports.format(), keys, blueprint.settings().masterKeys(), types);
         var interception = blueprint.observers().interception().with(tracing, transactions);
         this.messaging = Messaging.of(source, broker, format, types, tracing, interception, environment);
+        messaging.limitTo(blueprint.settings().limits());
     }
 
     public abstract Engines engines();

@@ -190,6 +190,7 @@ final class Housekeeping {
     private void addChores() {
         var environment = instance.environment;
         parts.relay().addChoresTo(housekeeper);
+        parts.forwarders().addChoresTo(housekeeper, store::retries);
         parts.relay().routes().ignoreBroadcastsAmong(description.queues());
         var routes = new RouteKeeper(parts.relay().routes(), environment);
         routes.addTo(housekeeper);

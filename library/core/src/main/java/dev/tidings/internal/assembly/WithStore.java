@@ -90,7 +90,7 @@ final class WithStore extends Assembly {
                 name,
                 subscriptions,
                 new Housekeeping.Parts(relay, consumers, memory, exchanges, recurring, archiving, forwarders));
-        this.acceptor = newAcceptor(subscriptions, consumers, housekeeping);
+        this.acceptor = newAcceptor(subscriptions, consumers, housekeeping, forwarders);
 
         var parts = new ArrayList<>(connecting(topologyOf(consumers), housekeeping));
         parts.add(Part.startedBy(forwarders::start).at(DISCONNECT, forwarders::close));
@@ -151,13 +151,16 @@ final class WithStore extends Assembly {
         return source + "/" + ProcessHandle.current().pid() + "/" + new UUID(random.nextLong(), random.nextLong());
     }
 
-    private Acceptor newAcceptor(List<Subscription> subscriptions, Consumers consumers, Housekeeping housekeeping) {
+    private Acceptor newAcceptor(
+            List<Subscription> subscriptions, Consumers consumers, Housekeeping housekeeping, Forwarders forwarders) {
         var notes = new BridgeNotes(Port.NOTES.in(store.serviceRecords()), subscriptions, environment);
         notes.addTo(housekeeping.housekeeper);
         var alone = messaging.unitOfWork(store.transactions(), relay.publishStrategy());
         var limits = blueprint.settings().limits();
         return new Acceptor(
-                subscriptions, consumers.readers(), new Acceptor.Parts(format, limits, alone, notes, environment));
+                subscriptions,
+                consumers.readers(),
+                new Acceptor.Parts(format, limits, alone, notes, forwarders, environment));
     }
 
     private SagaEngine newSagaEngine() {

@@ -30,10 +30,16 @@ public final class Acceptor {
     private final ForeignFormat foreign;
     private final UnitOfWork unitOfWork;
     private final BridgeNotes notes;
+    private final Forwarders forwarders;
 
     /** @param unitOfWork joins no transaction of the application, because its caller acks when it returns */
     public record Parts(
-            MessageFormat format, Limits limits, UnitOfWork unitOfWork, BridgeNotes notes, Environment environment) {}
+            MessageFormat format,
+            Limits limits,
+            UnitOfWork unitOfWork,
+            BridgeNotes notes,
+            Forwarders forwarders,
+            Environment environment) {}
 
     /** @param readers by queue */
     public Acceptor(List<Subscription> subscriptions, Map<String, MessageReader> readers, Parts parts) {
@@ -43,11 +49,13 @@ public final class Acceptor {
         this.foreign = new ForeignFormat(parts.format(), parts.limits(), parts.environment());
         this.unitOfWork = parts.unitOfWork();
         this.notes = parts.notes();
+        this.forwarders = parts.forwarders();
     }
 
     public void accept(String queue, Received received) throws Exception {
         var subscription = subscriptionOf(queue);
-        var message = foreign.encode(queue, received);
+        var message = foreign.encode(queue, received, readerOf(queue).coded()::covers);
+        refuseEcho(message, received);
         var outgoing = new OutgoingMessage("", queue, message.properties(), message.body());
         var pending = new PendingMessage(outgoing, orderOf(message, subscription), true);
         unitOfWork.call(null, tx -> {
@@ -57,12 +65,40 @@ public final class Acceptor {
         notes.accepted(queue, String.valueOf(message.properties().appId()));
     }
 
+    /** A queue gets the service's own events directly. A copy under another source would pass the inbox. */
+    private void refuseEcho(IncomingMessage message, Received received) {
+        var type = String.valueOf(message.properties().type());
+        var given = received.source();
+        if (given != null
+                && given.equals(message.properties().appId())
+                && forwarders.mayBeEcho(type, given)
+                && readerOf(message.queue()).handled().types().named(type) != null)
+            throw refusal(
+                    message.queue(),
+                    "it already gets this service's own events " + type
+                            + ", which the service also forwards. If they come"
+                            + " back, they would take effect twice. Do not accept them, or send whole CloudEvents. If this"
+                            + " message is from somebody else, give it another type.");
+    }
+
     /** The outbox and Kafka keep the order only by a key, so an ordered queue must find the subject before them. */
     private @Nullable String orderOf(IncomingMessage message, QueueSubscription subscription) {
         var given = BinaryHeaders.subjectIn(message.properties());
         if (given != null || !subscription.isOrdered()) return given;
-        var derived = requireNonNull(readers.get(subscription.queue())).subjectOf(message);
+        var reader = readerOf(subscription.queue());
+        var type = reader.handled()
+                .types()
+                .named(String.valueOf(message.properties().type()));
+        if (type != null && type.codec() != null && type.declaresSubject())
+            throw new IllegalArgumentException(
+                    "Cannot accept the message for " + subscription.queue() + ": " + type.name()
+                            + " has a codec, so an ordered queue cannot read its subject from the data. Call subject(…)");
+        var derived = reader.subjectOf(message);
         return derived != null ? derived : OrderKey.asSubject(subscription.queue());
+    }
+
+    private MessageReader readerOf(String queue) {
+        return requireNonNull(readers.get(queue));
     }
 
     private QueueSubscription subscriptionOf(String queue) {

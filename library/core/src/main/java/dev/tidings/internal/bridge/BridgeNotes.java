@@ -28,6 +28,11 @@ public final class BridgeNotes implements Chore {
     public static final String FORWARDS = "bridge-out ";
     public static final String ACCEPTS = "bridge-in ";
 
+    /** Precedes a source. The audit then does not take the arrival of its messages as a sign of a common broker. */
+    public static final String ACCEPTED_FROM = "accepted-from ";
+
+    private static final int MOST_KEYS = 1_000;
+
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
     private static final Duration RENEWAL = Duration.ofHours(1);
     private static final Duration AFTER_OUTAGE = Duration.ofSeconds(10);
@@ -62,7 +67,9 @@ public final class BridgeNotes implements Chore {
 
     void accepted(String queue, String source) {
         accepting.put(ACCEPTS + queue, source);
-        if (known.add(queue)) whenNew.run();
+        boolean isNewSource = known.size() < MOST_KEYS && known.add(ACCEPTED_FROM + source);
+        if (isNewSource) accepting.put(ACCEPTED_FROM + source, queue);
+        if (known.add(queue) || isNewSource) whenNew.run();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.PublishOutcome;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The sink of {@link Sink#to}. The event leads to its instance, so the broker is started and closed behind any wrapper. */
 public record BrokerSink(Broker broker) implements Sink {
@@ -20,7 +21,7 @@ public record BrokerSink(Broker broker) implements Sink {
     }
 
     @Override
-    public CompletionStage<Void> send(ForwardedEvent given) throws InterruptedException {
+    public CompletionStage<? extends @Nullable Void> send(ForwardedEvent given) throws InterruptedException {
         if (!(given instanceof OutgoingEvent event))
             throw new IllegalArgumentException("Sink.to(…) takes only the events that a forwarder has given you");
         event.brokers().awaitExchange(broker, event.exchange());

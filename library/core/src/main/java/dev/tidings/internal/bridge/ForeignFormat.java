@@ -7,6 +7,7 @@ import dev.tidings.AttributeRules;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Environment;
@@ -19,11 +20,14 @@ import dev.tidings.spi.UnknownTypeException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.temporal.ChronoUnit;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a foreign message, and writes it as a CloudEvent in binary mode. So a malformed body keeps its id and its place
@@ -33,6 +37,8 @@ record ForeignFormat(MessageFormat format, Limits limits, Environment environmen
 
     private static final MessageTypes NONE = MessageTypes.of(List.of());
     private static final String JSON = "application/json";
+    private static final String SPEC_VERSION = "specversion";
+    private static final String BASE_64 = "data_base64";
 
     /** An AMQP short string. */
     private static final int MOST_BYTES = 255;
@@ -42,40 +48,46 @@ record ForeignFormat(MessageFormat format, Limits limits, Environment environmen
             "returnaddress|reply(to|correlation|bare)|saga(id|step|attempt|undoes|newround|repeats)|tidings(tick|run)");
 
     /** @throws IllegalArgumentException if the message cannot be stored, or has no identity */
-    IncomingMessage encode(String queue, Received received) {
+    IncomingMessage encode(String queue, Received received, Predicate<String> hasCodec) {
         try {
             if (received.body().length > limits.maxBytes())
                 throw new IllegalArgumentException(
                         "the body has " + received.body().length + " bytes; the limit is " + limits.maxBytes());
             var body = new IncomingMessage(
                     queue, "", queue, MessageProperties.none().contentType(JSON), received.body());
-            var message = isCloudEvent(body, received) ? fromBody(body, received) : fromApplication(received);
-            return new IncomingMessage(queue, "", queue, propertiesOf(message, received), message.data());
+            var fields = fieldsOf(body, received);
+            boolean isCloudEvent = fields.containsKey(SPEC_VERSION);
+            var base64 = isCloudEvent ? fields.get(BASE_64) : null;
+            var message = isCloudEvent ? fromBody(body, base64, received) : fromApplication(received);
+            boolean isCoded = isCloudEvent ? base64 != null : hasCodec.test(message.type());
+            if (!isCloudEvent && !isCoded && received.body().length == 0)
+                throw new IllegalArgumentException("the body is empty. For an event without data, pass {}");
+            var properties = propertiesOf(message, received).contentType(isCoded ? CodedBody.CONTENT_TYPE : JSON);
+            return new IncomingMessage(queue, "", queue, properties, message.data());
         } catch (IllegalArgumentException | InvalidMessageException e) {
             throw new IllegalArgumentException("Cannot accept the message for " + queue + ": " + e.getMessage(), e);
         }
     }
 
-    private boolean isCloudEvent(IncomingMessage body, Received received) {
+    private Map<String, String> fieldsOf(IncomingMessage body, Received received) {
         try {
-            return !format.fields(body, Set.of("specversion")).isEmpty();
+            return format.fields(body, Set.of(SPEC_VERSION, BASE_64));
         } catch (InvalidMessageException e) {
-            if (e.reason() == Reason.MALFORMED && received.source() != null) return false;
+            if (e.reason() == Reason.MALFORMED && received.source() != null) return Map.of();
             throw e;
         }
     }
 
-    private Message<byte[]> fromBody(IncomingMessage body, Received received) {
+    private Message<byte[]> fromBody(IncomingMessage body, @Nullable String base64, Received received) {
         Message<?> event;
         try {
             event = format.decode(body, NONE);
         } catch (UnknownTypeException e) {
             event = e.envelope();
         }
-        var data = format.rawData(body);
         var extensions = new HashMap<>(event.extensions());
         extensions.keySet().removeIf(OWN_EXTENSIONS.asMatchPredicate());
-        var bytes = data.equals("null") ? new byte[0] : data.getBytes(UTF_8);
+        var bytes = base64 != null ? Base64.getDecoder().decode(base64) : dataOf(body);
         var builder = completed(Message.builder(event.id(), event.source(), event.type(), bytes), received);
         if (!event.time().equals(Message.UNKNOWN_TIME)) builder.time(event.time());
         if (event.subject() != null) builder.subject(event.subject());
@@ -84,6 +96,11 @@ record ForeignFormat(MessageFormat format, Limits limits, Environment environmen
                 .causationId(event.causationId())
                 .extensions(extensions)
                 .build();
+    }
+
+    private byte[] dataOf(IncomingMessage body) {
+        var data = format.rawData(body);
+        return data.equals("null") ? new byte[0] : data.getBytes(UTF_8);
     }
 
     private Message<byte[]> fromApplication(Received received) {
@@ -123,6 +140,7 @@ record ForeignFormat(MessageFormat format, Limits limits, Environment environmen
         Map<String, Object> headers = BinaryHeaders.of(message);
         received.headers().forEach((name, value) -> {
             requireShort("name of a header", name);
+            if (name.startsWith(CodedBody.BINARY_HEADER)) CodedBody.requireBinaryHeader(name, value);
             boolean isBrokenTrace = AttributeRules.isTrace(name) && !AttributeRules.isExtensionValue(value);
             if (PassedHeaders.isOfApplication(name) && !isBrokenTrace) headers.put(name, value);
         });

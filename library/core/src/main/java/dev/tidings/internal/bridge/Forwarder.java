@@ -17,6 +17,7 @@ import dev.tidings.spi.MessageFormat;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +30,20 @@ final class Forwarder {
     private static final int DEEPEST_CAUSE = 20;
 
     final SinkBreaker breaker;
+    private final Consumer<Message<?>> whenSending;
     private final RetryPolicy policy;
     private final Duration timeout;
     private final MessageFormat format;
     private final OtherBrokers brokers;
     private final Environment environment;
 
-    Forwarder(QueueSubscription subscription, MessageFormat format, OtherBrokers brokers, Environment environment) {
+    Forwarder(
+            QueueSubscription subscription,
+            MessageFormat format,
+            OtherBrokers brokers,
+            Consumer<Message<?>> whenSending,
+            Environment environment) {
+        this.whenSending = whenSending;
         this.breaker = new SinkBreaker(subscription.queue(), environment);
         this.policy = subscription.retryPolicy();
         this.timeout = requireNonNullElse(subscription.timeout(), USUAL_TIMEOUT);
@@ -48,7 +56,12 @@ final class Forwarder {
         return (message, incoming, tx) -> {
             var raw = message.withData((RawData) message.data());
             var event = new OutgoingEvent(raw, incoming, pattern.exchange(), format, brokers);
-            var failure = new TimedSend(timeout, environment).failureOf(sink, event);
+            Consumer<Throwable> whenStuck = stuck -> {
+                breaker.failed(raw, stuck, Duration.ZERO);
+                breaker.expect(raw, timeout);
+            };
+            whenSending.accept(raw);
+            var failure = new TimedSend(timeout, whenStuck, environment).failureOf(sink, event);
             if (failure != null) throw judged(raw, failure);
             breaker.answered(raw);
         };

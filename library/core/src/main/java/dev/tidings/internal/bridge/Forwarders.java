@@ -1,9 +1,13 @@
 package dev.tidings.internal.bridge;
 
 import dev.tidings.ConfigurationException;
+import dev.tidings.Message;
 import dev.tidings.Sink;
 import dev.tidings.Subscription;
 import dev.tidings.Trouble;
+import dev.tidings.deadletter.Retries;
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.spi.Broker;
@@ -11,9 +15,14 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
 import dev.tidings.spi.MessageTypes;
+import dev.tidings.spi.store.Failure;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,16 +32,19 @@ public final class Forwarders {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
+    private final URI source;
     private final Broker own;
     private final MessageTypes types;
     private final MessageFormat format;
     private final Environment environment;
     private final OtherBrokers brokers;
     private final List<Forwarder> forwarders = new ArrayList<>();
+    private final Set<String> ownTypes = ConcurrentHashMap.newKeySet();
     private final List<Runnable> declarations = new ArrayList<>();
 
     /** @param own the service's transport, as the builder got it */
     public Forwarders(URI source, Broker own, MessageTypes types, MessageFormat format, Environment environment) {
+        this.source = source;
         this.own = own;
         this.types = types;
         this.format = format;
@@ -61,9 +73,18 @@ public final class Forwarders {
                                 + " In Spring, that one must not be a bean, because a Broker bean is the transport.");
             declarations.add(() -> brokers.declare(broker, pattern.exchange()));
         });
-        var forwarder = new Forwarder(subscription, format, brokers, environment);
+        var forwarder = new Forwarder(subscription, format, brokers, this::noteSending, environment);
         forwarders.add(forwarder);
         return subscription.forwardingBy(forwarder::handlerOf, forwarder.breaker);
+    }
+
+    private void noteSending(Message<?> event) {
+        if (event.source().equals(source) && types.named(event.type()) != null) ownTypes.add(event.type());
+    }
+
+    /** Returns whether a message may be a copy of an event that this instance has forwarded, under another source. */
+    boolean mayBeEcho(String type, String givenSource) {
+        return ownTypes.contains(type) && !givenSource.equals(source.toString());
     }
 
     /** A misspelt name would forward nothing, and no event would be missed anywhere. */
@@ -108,6 +129,18 @@ public final class Forwarders {
     /** Connects to the brokers of the sinks in the background. */
     public void start() {
         declarations.forEach(Runnable::run);
+    }
+
+    /** Lets the trouble of a sink outlast the instance that has seen the failure. */
+    public void addChoresTo(Housekeeper housekeeper, Supplier<Retries> retries) {
+        if (forwarders.isEmpty()) return;
+        housekeeper.add("sinks", () -> {
+            for (var each : forwarders) {
+                var asked = UnhandledFilter.ALL.queue(each.breaker.queue).reason(Failure.RETRY_AFTER);
+                retries.get().list(asked, 0, SinkBreaker.MOST_FAILING).forEach(each.breaker::inherit);
+            }
+            return Duration.ofMinutes(1);
+        });
     }
 
     public List<Trouble> troubles() {

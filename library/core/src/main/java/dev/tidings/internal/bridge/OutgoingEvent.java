@@ -7,6 +7,7 @@ import dev.tidings.ForwardedEvent;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.RawData;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.publish.KeyedPublish;
 import dev.tidings.spi.IncomingMessage;
@@ -44,7 +45,7 @@ record OutgoingEvent(
     @Override
     public Map<String, String> headers() {
         var passed = new HashMap<String, String>();
-        incoming.properties().headers().forEach((name, value) -> {
+        headersAsPublished().forEach((name, value) -> {
             boolean isText = value instanceof String || value instanceof Number || value instanceof Boolean;
             if (isText && PassedHeaders.isOfApplication(name)) passed.put(name, value.toString());
         });
@@ -57,9 +58,19 @@ record OutgoingEvent(
         var json = new StringJoiner(",", "{", "}");
         var attributes = new TreeMap<>(BinaryHeaders.attributesOf(message));
         if (message.time().equals(Message.UNKNOWN_TIME)) attributes.remove("time");
-        attributes.put("datacontenttype", "application/json");
+        attributes.put("datacontenttype", isCoded() ? CodedBody.CONTENT_TYPE : "application/json");
         attributes.forEach((name, value) -> json.add(quoted(name) + ":" + quoted(value)));
-        return json.add("\"data\":" + data()).toString();
+        return json.add(quoted(isCoded() ? "data_base64" : "data") + ":" + data())
+                .toString();
+    }
+
+    @Override
+    public byte[] bytes() {
+        return isCoded() ? incoming.body().clone() : data().getBytes(UTF_8);
+    }
+
+    private boolean isCoded() {
+        return CodedBody.isIn(incoming.properties());
     }
 
     private boolean isCloudEvent() {
@@ -80,11 +91,22 @@ record OutgoingEvent(
         return json.append('"').toString();
     }
 
+    /** Kafka delivers the binary headers of a codec as bytes. */
+    private Map<String, Object> headersAsPublished() {
+        var headers = new HashMap<String, Object>();
+        incoming.properties().headers().forEach((name, value) -> {
+            if (!PassedHeaders.isOfMessage(name)) return;
+            if (isCoded() && value instanceof byte[] bytes) CodedBody.put(headers, name, bytes);
+            else if (isCoded() && value instanceof String text && text.indexOf('\0') >= 0)
+                CodedBody.put(headers, name, text.getBytes(UTF_8));
+            else headers.put(name, value);
+        });
+        return headers;
+    }
+
     /** Returns the event as its publisher gave it to the service's own broker. */
     PendingMessage asPublished() {
         var given = incoming.properties();
-        var headers = new HashMap<>(given.headers());
-        headers.keySet().removeIf(name -> !PassedHeaders.isOfMessage(name));
         // AMQP keeps only the seconds of a timestamp.
         var time = message.time().equals(Message.UNKNOWN_TIME) ? null : message.time();
         var properties = new MessageProperties(
@@ -96,7 +118,7 @@ record OutgoingEvent(
                 given.type(),
                 given.appId(),
                 time,
-                headers);
+                headersAsPublished());
         // A message that came straight to the queue has the queue's name as its routing key.
         var raw = message.data();
         var routingKey = raw.exchange().isEmpty() ? type() : raw.routingKey();

@@ -13,7 +13,8 @@ final class PassedHeaders {
                     + "|x-(death|(first|last)-death-.*|delivery-count|acquired-count|original-(exchange|routingKey))");
 
     /** Tidings reads them as attributes or properties, on one of its transports. */
-    private static final Pattern OF_TIDINGS = Pattern.compile("(x-)?tidings-.*|ce_.*|content-(type|encoding)");
+    private static final Pattern OF_TIDINGS =
+            Pattern.compile("(x-)?tidings-(?!bytes-).*|ce_.*|content-(type|encoding)");
 
     private PassedHeaders() {}
 

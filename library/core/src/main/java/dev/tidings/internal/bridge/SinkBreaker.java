@@ -2,9 +2,9 @@ package dev.tidings.internal.bridge;
 
 import dev.tidings.CircuitBreaker;
 import dev.tidings.Message;
-import dev.tidings.RetryAfter;
 import dev.tidings.Trouble;
-import dev.tidings.internal.text.LogText;
+import dev.tidings.deadletter.WaitingMessage;
+import dev.tidings.internal.consumer.failure.FailureReport;
 import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.spi.Environment;
 import java.time.Duration;
@@ -31,9 +31,12 @@ final class SinkBreaker implements CircuitBreaker {
     /** After so long, another instance or a person has probably dealt with a failing event. */
     private static final Duration FORGET_AFTER = Duration.ofMinutes(2);
 
-    private static final int MOST_FAILING = 1_000;
+    /** Stored events are due at once. Those that always fail must leave the broker's events time to test the sink. */
+    private static final Duration FOR_NEW_EVENTS = Duration.ofSeconds(3);
 
-    private final String queue;
+    static final int MOST_FAILING = 1_000;
+
+    final String queue;
     private final Environment environment;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -80,7 +83,8 @@ final class SinkBreaker implements CircuitBreaker {
             reason = reasonOf(failure);
             before = failing.get(keyOf(event));
             if (before == null) add(event, now);
-            opens = current() == State.HALF_OPEN || (pause == null && failedInARow >= EVENTS_TO_OPEN);
+            boolean counts = before == null || !asked.isZero() || now - openUntil > FOR_NEW_EVENTS.toNanos();
+            opens = (current() == State.HALF_OPEN && counts) || (pause == null && failedInARow >= EVENTS_TO_OPEN);
             if (opens) open(asked, now);
         }
         if (opens) listeners.forEach(Runnable::run);
@@ -103,10 +107,24 @@ final class SinkBreaker implements CircuitBreaker {
     }
 
     private static String reasonOf(Throwable failure) {
-        var cause = failure.getCause();
-        if (failure instanceof RetryAfter && cause != null) return LogText.of(failure) + ": " + reasonOf(cause);
         var name = failure.getClass().getSimpleName();
-        return failure.getMessage() == null ? name : name + ": " + LogText.of(failure);
+        var detail = FailureReport.detailOf(failure);
+        return detail.contains(name) ? detail : name + ": " + detail;
+    }
+
+    /** Takes over an event whose delay an earlier instance has stored. It may be hours until its next send. */
+    synchronized void inherit(WaitingMessage waiting) {
+        var due = waiting.dueAt();
+        var failure = waiting.failure();
+        if (due == null || failure == null) return;
+        long now = environment.nanoTime();
+        failing.putIfAbsent(
+                waiting.message().source() + " " + waiting.message().id(),
+                new Failing(
+                        failure.first(),
+                        now,
+                        now + Duration.between(environment.now(), due).toNanos()));
+        if (reason.isEmpty()) reason = failure.detail();
     }
 
     /** Notes when a failed event comes again. */

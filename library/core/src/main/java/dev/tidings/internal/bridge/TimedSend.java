@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +18,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimedSend {
 
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
     private final Duration timeout;
+    private final Consumer<Throwable> whenStuck;
     private final Environment environment;
     private final Thread sender = Thread.currentThread();
     private final CountDownLatch ended = new CountDownLatch(1);
     private boolean isLate; // guarded by this
 
-    TimedSend(Duration timeout, Environment environment) {
+    /** @param whenStuck hears of a send that ignores its interrupt */
+    TimedSend(Duration timeout, Consumer<Throwable> whenStuck, Environment environment) {
+        this.whenStuck = whenStuck;
         this.timeout = timeout;
         this.environment = environment;
     }
@@ -59,7 +65,7 @@ final class TimedSend {
         }
     }
 
-    private void await(CompletableFuture<Void> result) throws Exception {
+    private void await(CompletableFuture<?> result) throws Exception {
         var answered = new CountDownLatch(1);
         var unused = result.whenComplete((nothing, failure) -> answered.countDown());
         if (!environment.await(answered, timeout)) throw late();
@@ -79,7 +85,13 @@ final class TimedSend {
 
     private void watch() {
         try {
-            if (!environment.await(ended, timeout)) interrupt();
+            if (environment.await(ended, timeout)) return;
+            interrupt();
+            for (var wait = GRACE; !environment.await(ended, wait); wait = timeout.plus(GRACE))
+                whenStuck.accept(
+                        new TimeoutException(
+                                late().getMessage()
+                                        + ", and ignores its interrupt. Give its client a timeout, and wait with get() instead of join()"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,5 +1,6 @@
 package dev.tidings.internal.consumer;
 
+import dev.tidings.internal.codec.Codecs;
 import dev.tidings.internal.consumer.concurrency.BreakerGate;
 import dev.tidings.internal.consumer.concurrency.FairQueue;
 import dev.tidings.internal.consumer.concurrency.Gates;
@@ -16,6 +17,7 @@ import dev.tidings.internal.consumer.failure.RepeatedFailures;
 import dev.tidings.internal.consumer.failure.RetryingSink;
 import dev.tidings.internal.consumer.failure.StoreFailureSink;
 import dev.tidings.internal.consumer.intake.BareMessages;
+import dev.tidings.internal.consumer.intake.CodedBodies;
 import dev.tidings.internal.consumer.intake.Deduplication;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.internal.consumer.intake.IdempotentReceiver;
@@ -92,7 +94,8 @@ final class ConsumerFactory {
         var records = new ForeignRecords(subscription.isOrdered());
         var subjects = PeerSubjects.of(subscription);
         peerSubjects.add(subjects);
-        var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records, subjects);
+        var coded = CodedBodies.of(subscription, new Codecs(parts.limits(), environment));
+        var reader = new MessageReader(parts.format(), handled, parts.limits(), bare, raw, records, subjects, coded);
         readers.put(queue, reader);
 
         var waiting = new FairQueue<InboundMessage>(

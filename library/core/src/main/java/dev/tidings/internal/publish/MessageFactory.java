@@ -4,9 +4,12 @@ import dev.tidings.AttributeRules;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Correlation;
 import dev.tidings.EventClass;
+import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
 import dev.tidings.PublishOptions;
+import dev.tidings.internal.codec.Codecs;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.context.CauseMarks;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.run.RunMark;
@@ -43,6 +46,7 @@ public final class MessageFactory {
     private final RoutingKeys keys;
     private final PublishedTypes published = new PublishedTypes();
     private volatile @Nullable DirectSends archive;
+    private volatile Codecs codecs;
 
     public MessageFactory(
             URI source,
@@ -58,6 +62,7 @@ public final class MessageFactory {
         this.tracing = tracing;
         this.interception = interception;
         this.environment = environment;
+        this.codecs = new Codecs(Limits.DEFAULT, environment);
         this.ids = new TimeOrderedIds(environment::now, environment.random());
     }
 
@@ -142,6 +147,11 @@ public final class MessageFactory {
         archive = direct;
     }
 
+    /** Sets the limits for the bodies of codecs. The format has its own. Call it before the first message. */
+    public void limitTo(Limits limits) {
+        codecs = new Codecs(limits, environment);
+    }
+
     public boolean hasStableIds() {
         return archive != null;
     }
@@ -205,6 +215,11 @@ public final class MessageFactory {
                 ? writing.encodeBinary(message)
                 : isShort ? writing.encodeShortForm(message) : writing.encode(message);
         var headers = interception.propagation().withHeaders(traceHeaders(message), message);
+        if (routed.type().codec() != null) {
+            headers = new HashMap<>(headers);
+            var body = codecs.encode(routed.type(), message.data(), routed.exchange(), headers);
+            encoded = new MessageFormat.Encoded(CodedBody.CONTENT_TYPE, body);
+        }
         var properties = new MessageProperties(
                 encoded.contentType(),
                 null,

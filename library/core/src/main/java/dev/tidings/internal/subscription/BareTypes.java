@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The types of one queue, by the values with which other programs name them. Immutable. */
 public final class BareTypes {
@@ -101,12 +102,28 @@ public final class BareTypes {
                         || ownKeysOn(route.exchange()).findAny().isEmpty())
                 .sorted()
                 .toList();
+        var parent = all.size() > 1 ? codedParentOf(all) : null;
+        if (parent != null) return parent;
         if (all.size() > 1)
             throw new InvalidMessageException(
                     Reason.INVALID_ENVELOPE,
                     "the record has no routing key, and its topic has the types " + all
-                            + ". Take the type from a header or a field, with typeFrom(…) or the property type-from");
+                            + ". Take the type from a header or a field, with typeFrom(…) or the property type-from."
+                            + " With a codec, declare and handle a parent of these classes");
         return all.isEmpty() ? route.key() : all.getFirst();
+    }
+
+    /** Returns the type above all others, if it has a codec. The class of the decoded object then chooses the handler. */
+    private @Nullable String codedParentOf(List<String> names) {
+        var onTopic = eventClasses.stream()
+                .filter(each -> names.contains(each.name()))
+                .toList();
+        for (var parent : onTopic)
+            if (parent.codec() != null
+                    && onTopic.size() == names.size()
+                    && onTopic.stream().allMatch(each -> parent.javaClass().isAssignableFrom(each.javaClass())))
+                return parent.name();
+        return null;
     }
 
     /** Services often have copies of a class, each in its own package. */

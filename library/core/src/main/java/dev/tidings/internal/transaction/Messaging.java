@@ -1,5 +1,6 @@
 package dev.tidings.internal.transaction;
 
+import dev.tidings.Limits;
 import dev.tidings.Publisher;
 import dev.tidings.internal.context.Interception;
 import dev.tidings.internal.publish.ConfirmedPublisher;
@@ -50,6 +51,11 @@ public final class Messaging {
     /** Turns stable ids on, and reports the messages that bypass the outbox. Call it before all else. */
     public void archiveTo(DirectSends direct) {
         factory.archiveTo(direct);
+    }
+
+    /** Call it before the first message. */
+    public void limitTo(Limits limits) {
+        factory.limitTo(limits);
     }
 
     /** Call it before the first message. */

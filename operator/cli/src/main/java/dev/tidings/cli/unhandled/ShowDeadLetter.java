@@ -4,6 +4,8 @@ import dev.tidings.cli.access.Exit;
 import dev.tidings.cli.access.Store;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.deadletter.DeadLetter;
+import dev.tidings.internal.codec.CodedBody;
+import dev.tidings.operations.failed.BinaryBody;
 import dev.tidings.operations.failed.BodyText;
 import dev.tidings.operations.failed.Letter;
 import dev.tidings.operations.failed.UnhandledJson;
@@ -142,6 +144,7 @@ final class ShowDeadLetter implements Callable<Integer> {
     }
 
     private static String readable(byte[] body, DeadLetter.Content content) {
+        if (CodedBody.isIn(content.properties())) return BinaryBody.preview(body, content.properties());
         var text = BodyText.of(body, content.properties());
         if (text == null)
             return "base64 " + new String(Base64.getMimeEncoder().encode(body), StandardCharsets.US_ASCII);

@@ -44,6 +44,10 @@ public final class Words {
             case "its-process-died" -> "The process ended during its attempts. A replay may end it again.";
             case "sink-refused" ->
                 "The other system has refused the event. Edit it, or replay it once that system takes it.";
+            case "undecodable" ->
+                "The codec has failed for an hour. If its registry was away, replay the message. If the body is broken, discard it.";
+            case "unencodable" ->
+                "The handler could not publish for an hour, because a codec has failed. Fix its registry or the event, and replay the message.";
             case "cancelled" -> "A person cancelled its retries. Replay it, or discard it.";
             default -> "";
         };

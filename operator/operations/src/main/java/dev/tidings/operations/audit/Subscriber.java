@@ -1,5 +1,6 @@
 package dev.tidings.operations.audit;
 
+import dev.tidings.internal.bridge.BridgeNotes;
 import dev.tidings.internal.ports.ArchiveRecords.Evidence;
 import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.trouble.TroubleKind;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +116,13 @@ final class Subscriber {
               from seen s where s.source is not null)
         select source from seen where source <> '' limit 100""";
 
+    private static final String ACCEPTED = "select from {schema}.service_broker_note where key = any(?::text[])";
+
+    private static final String FORMERS =
+            "select former from {schema}.service_link where queue = ? and type !~ '^(part|branch) of '";
+
     private final Service service;
+    private final Set<String> formers;
     private final State state;
     private final List<Binding> bindings;
     private final Periods stable;
@@ -164,6 +172,7 @@ final class Subscriber {
 
     private Subscriber(Service service, State state, Periods stable, Places places) throws SQLException {
         this.service = service;
+        this.formers = Set.copyOf(service.query(FORMERS, row -> row.getString(1), state.queue()));
         this.places = places;
         this.lostUntil = Archive.mayRead(service, "service_topology")
                 ? service.query(LOST_UNTIL, row -> Archive.timeIn(row, 1), state.queue()).stream()
@@ -309,11 +318,26 @@ final class Subscriber {
     }
 
     private List<Binding> bindingsOf(Archived.Address address) {
-        if (address.exchange().isEmpty()) return address.routingKey().equals(queue()) ? bindings : List.of();
+        if (address.exchange().isEmpty()) return isAddressed(address) ? bindings : List.of();
         if (routes.size() > MOST_ADDRESSES) routes.clear();
         return routes.computeIfAbsent(
                 address,
                 any -> bindings.stream().filter(each -> each.matches(address)).toList());
+    }
+
+    /** A message that names its queue, such as an accepted one, follows it to a new name. */
+    private boolean isAddressed(Archived.Address address) {
+        return address.routingKey().equals(queue())
+                || (formers.contains(address.routingKey()) && types().contains(address.type()));
+    }
+
+    /** Returns whether its service has got messages of this publisher through a bridge. */
+    boolean hasAcceptedFrom(Archive archive) throws SQLException {
+        Object keys = archive.sources().stream()
+                .map(source -> BridgeNotes.ACCEPTED_FROM + source)
+                .toArray(String[]::new);
+        return Archive.mayRead(service, "service_broker_note")
+                && !service.query(ACCEPTED, row -> true, keys).isEmpty();
     }
 
     /** Returns whether the message can no longer come from the broker. */

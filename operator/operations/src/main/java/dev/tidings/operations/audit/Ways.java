@@ -69,7 +69,8 @@ final class Ways {
     }
 
     private boolean hasArrivals(Archive archive, Subscriber subscriber) throws SQLException {
-        return !arrivals(archive, subscriber).isEmpty();
+        return !subscriber.hasAcceptedFrom(archive)
+                && !arrivals(archive, subscriber).isEmpty();
     }
 
     /** Ends with the first page that has one, unless each route needs its own. */

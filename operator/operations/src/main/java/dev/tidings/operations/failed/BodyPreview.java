@@ -3,12 +3,11 @@ package dev.tidings.operations.failed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.operations.text.JsonLayout;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.util.HexFormat;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The beginning of a body, for people. It is the stored body: encrypted members stay encrypted. */
@@ -21,17 +20,18 @@ public final class BodyPreview {
     public static final int DUMPED = 1 << 10;
 
     private static final int LONGEST_INDENTED = 4 * LONGEST;
-    private static final int IN_A_LINE = 16;
 
     private final byte[] start;
     private final long size;
+    private final MessageProperties properties;
     private final @Nullable String text;
 
     BodyPreview(byte[] start, long size, MessageProperties properties) {
         this.start = start;
         this.size = size;
+        this.properties = properties;
         var decoded = start.length == size ? BodyText.of(start, properties) : decodedStart(start, properties);
-        this.text = decoded == null || decoded.indexOf('\0') >= 0 ? null : decoded;
+        this.text = decoded == null || CodedBody.isIn(properties) || decoded.indexOf('\0') >= 0 ? null : decoded;
     }
 
     /** The cut may split the last character. That does not make the body binary. */
@@ -64,24 +64,11 @@ public final class BodyPreview {
 
     /** Returns the text, indented if it is JSON, or a dump of the first bytes. Only white space differs. */
     public String readable() {
-        if (text == null) return dump();
+        if (text == null) return BinaryBody.preview(start, properties);
         return isWhole() ? JsonLayout.readable(text, LONGEST_INDENTED) : text;
     }
 
     byte[] start() {
         return start;
-    }
-
-    private String dump() {
-        var dump = new StringBuilder();
-        int end = Math.min(start.length, DUMPED);
-        for (int from = 0; from < end; from += IN_A_LINE) {
-            int to = Math.min(end, from + IN_A_LINE);
-            dump.append(String.format(
-                    Locale.ROOT, "%04x  %-49s", from, HexFormat.ofDelimiter(" ").formatHex(start, from, to)));
-            for (int i = from; i < to; i++) dump.append(start[i] >= ' ' && start[i] <= '~' ? (char) start[i] : '.');
-            dump.append('\n');
-        }
-        return dump.toString();
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.text.SavedText;
 import dev.tidings.operations.text.ControlCharacters;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ public final class BodyText {
 
     /** Returns null if the body is not text. */
     public static @Nullable String of(byte[] body, MessageProperties properties) {
+        if (CodedBody.isIn(properties)) return null;
         try {
             var charset = charsetOf(properties);
             if (!charset.equals(UTF_8))
@@ -43,6 +45,9 @@ public final class BodyText {
 
     /** @throws IllegalArgumentException if the service could not read this text as the body; says why */
     public static byte[] body(String text, MessageProperties properties) {
+        if (CodedBody.isIn(properties))
+            throw new IllegalArgumentException(
+                    "a codec has written the body, so it cannot be edited as text. Publish the message again, and discard this one.");
         var encoding = properties.contentEncoding();
         if (encoding != null && !PLAIN.contains(encoding.strip().toLowerCase(Locale.ROOT)))
             throw unsupported("content encoding " + encoding);

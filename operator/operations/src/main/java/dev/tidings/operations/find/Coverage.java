@@ -50,7 +50,7 @@ public record Coverage(
         if (!query.ages().isAny()) lines.add("Messages and sagas outside the chosen ages.");
         lines.add(
                 query.readsBodies()
-                        ? "Encrypted personal data, compressed bodies, and the part of a body after "
+                        ? "Encrypted personal data, compressed bodies, binary bodies such as Avro or Protobuf, and the part of a body after "
                                 + ScannedTable.LONGEST_BODY_MIB + " MiB."
                         : "Bodies, headers, stack traces and the states of sagas. They need the role reader.");
         if (!withoutHistory.isEmpty())

@@ -3,12 +3,14 @@ package dev.tidings.kafka.internal.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.consumer.intake.ForeignRecords;
 import dev.tidings.internal.transaction.TransactionOrder;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.OutgoingMessage;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -107,7 +109,11 @@ public final class Records {
     }
 
     private static void add(Headers headers, String name, @Nullable Object value) {
-        if (value != null) headers.add(name, HeaderValues.write(value));
+        if (value instanceof String base64 && name.startsWith(CodedBody.BINARY_HEADER))
+            headers.add(
+                    name.substring(CodedBody.BINARY_HEADER.length()),
+                    Base64.getDecoder().decode(base64));
+        else if (value != null) headers.add(name, HeaderValues.write(value));
     }
 
     static String renamed(String name, String prefix, String other) {

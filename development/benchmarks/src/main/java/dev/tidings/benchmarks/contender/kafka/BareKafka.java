@@ -9,11 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Kafka's Java client with the minimum of code that commits only handled records. */
-public record BareKafka(Place place, boolean decodes) implements Contender {
+public record BareKafka(Place place, ToIntFunction<byte[]> numberIn, String decoding) implements Contender {
+
+    public BareKafka(Place place, boolean decodes) {
+        this(
+                place,
+                decodes ? body -> Numbered.read(body).number() : body -> 0,
+                decodes ? "Jackson reads the data" : "no JSON");
+    }
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -51,8 +59,7 @@ public record BareKafka(Place place, boolean decodes) implements Contender {
             consumer.subscribe(List.of(Load.EXCHANGE));
             while (!isOver.get()) {
                 var records = consumer.poll(POLL);
-                for (var record : records)
-                    if (!decodes || Numbered.read(record.value()).number() >= 0) tally.done(0);
+                for (var record : records) if (numberIn.applyAsInt(record.value()) >= 0) tally.done(0);
                 if (!records.isEmpty()) consumer.commitAsync();
             }
             consumer.commitSync();
@@ -61,7 +68,6 @@ public record BareKafka(Place place, boolean decodes) implements Contender {
 
     @Override
     public String consuming() {
-        return "one consumer, an asynchronous commit after each poll, "
-                + (decodes ? "Jackson reads the data" : "no JSON");
+        return "one consumer, an asynchronous commit after each poll, " + decoding;
     }
 }

@@ -18,7 +18,7 @@ import java.util.Random;
 public final class TidingsOnKafka {
 
     private static final int CONNECTIONS = 10;
-    private static final int PUBLISHED_TOGETHER = 1_000;
+    static final int PUBLISHED_TOGETHER = 1_000;
 
     private TidingsOnKafka() {}
 
@@ -36,7 +36,7 @@ public final class TidingsOnKafka {
         }
     }
 
-    private static Tidings.Builder builder(Place place) {
+    static Tidings.Builder builder(Place place) {
         return Tidings.builder()
                 .source("urn:tidings:benchmarks")
                 .broker(KafkaBroker.builder(place.bootstrapServers(), "benchmarks")
@@ -65,7 +65,7 @@ public final class TidingsOnKafka {
     /** A consumer without a database, with the concurrency of {@code TidingsContender}. */
     public record Counting(Place place) implements Contender {
 
-        private static final int CONCURRENCY = Integer.getInteger("bench.kafka.concurrency", Load.IN_FLIGHT / 2);
+        static final int CONCURRENCY = Integer.getInteger("bench.kafka.concurrency", Load.IN_FLIGHT / 2);
 
         @Override
         public Consuming consume(Tally tally) {

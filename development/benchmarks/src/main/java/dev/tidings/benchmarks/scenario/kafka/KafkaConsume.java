@@ -43,14 +43,7 @@ public final class KafkaConsume implements Scenario {
                 var crew = Crew.of(LIBRARIES, Place.of(stage.uri()))) {
             ProgressLine.tell(this, "publishing " + records + " records");
             stage.fill(records);
-            var competitors = new ArrayList<Competitor>();
-            for (var member : crew.members())
-                competitors.add(new Competitor(member.name(), member.worker().consuming(), () -> {
-                    stage.rewind();
-                    member.worker().consume();
-                    return stage.finish(member.worker(), records);
-                }));
-            var rates = new Rounds(this, plan).of(competitors);
+            var rates = new Rounds(this, plan).of(readers(stage, crew, records));
             var explanation = description() + "; " + records + " records of " + Load.BODY_BYTES
                     + " bytes, from the first to the last. " + stage.settings() + ".";
             return List.of(
@@ -61,5 +54,16 @@ public final class KafkaConsume implements Scenario {
                             Library.KAFKA_JSON.label(),
                             rates));
         }
+    }
+
+    static List<Competitor> readers(KafkaStage stage, Crew crew, int records) throws Exception {
+        var competitors = new ArrayList<Competitor>();
+        for (var member : crew.members())
+            competitors.add(new Competitor(member.name(), member.worker().consuming(), () -> {
+                stage.rewind();
+                member.worker().consume();
+                return stage.finish(member.worker(), records);
+            }));
+        return competitors;
     }
 }

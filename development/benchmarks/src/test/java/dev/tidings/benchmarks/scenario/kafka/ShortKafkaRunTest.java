@@ -35,6 +35,13 @@ class ShortKafkaRunTest {
     }
 
     @Test
+    void both_consumers_read_each_record_in_avro() throws Exception {
+        var outcome = new KafkaAvro().run(ShortRuns.of(0.02)).getFirst();
+
+        assertThat(messages(outcome)).containsExactly(1_000L, 1_000L);
+    }
+
+    @Test
     void waiting_handlers_keep_the_order_of_each_key() throws Exception {
         var outcome = new KafkaWaiting().run(ShortRuns.of(0.5)).getFirst();
 

@@ -4,6 +4,8 @@ import dev.tidings.RetryAfter;
 import dev.tidings.StoreException;
 import dev.tidings.Subscription;
 import dev.tidings.UnavailableException;
+import dev.tidings.internal.codec.NotEncodedException;
+import dev.tidings.internal.codec.UndecodableException;
 import dev.tidings.internal.consumer.concurrency.Stopping;
 import dev.tidings.internal.consumer.intake.InboundMessage;
 import dev.tidings.internal.consumer.pipeline.Attempt;
@@ -117,9 +119,12 @@ public final class FailureClassifier {
             case ForgottenException e -> dead(FailureReport.deadLetter(attempt.number(), TOO_OLD, LogText.of(e), e));
             case UnknownTypeException e -> later(attempt, unknownType(attempt, e));
             case OtherVersionException e -> later(attempt, e);
+            case UndecodableException e -> awaitCodec(attempt, UndecodableException.REASON, e);
             case NotForwardedException e -> notForwarded(attempt, e.failure(), e.delay());
             default -> {
                 if (stopping.timeIsUp()) yield new AttemptOutcome.Wait(OUTAGE_WAIT, failure);
+                if (comesBack && NotEncodedException.hasCaused(failure))
+                    yield awaitCodec(attempt, NotEncodedException.REASON, failure);
                 var symptom = Symptom.of(failure, comesBack);
                 if (symptom == null) yield retry(attempt, failure);
                 if (!(thrown instanceof NotBegunException)) yield countIfRepeated(attempt, symptom, failure);
@@ -173,6 +178,11 @@ public final class FailureClassifier {
                         + ". Another version of this application may do so. If none does, check the bindings of queue "
                         + attempt.message().incoming().queue() + " with ./tidings queues list",
                 failure);
+    }
+
+    /** The outage of a registry uses no attempts. It cannot be told from a bad body, so the wait has an end. */
+    private AttemptOutcome awaitCodec(Attempt attempt, String reason, Throwable failure) {
+        return later(attempt, new OtherVersionException(reason, LogText.of(failure), failure));
     }
 
     /** Each wait is as long as all earlier waits together, from 1 s to 1 min. */

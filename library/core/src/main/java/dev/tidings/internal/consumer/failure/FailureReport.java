@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Describes failures for people. All texts have a maximum length. */
-final class FailureReport {
+public final class FailureReport {
 
     private static final int LONGEST_STACK = 4096;
     private static final int MOST_FRAMES = 40;
@@ -90,7 +90,7 @@ final class FailureReport {
 
     /** Returns the message of a handler's exception, and the words of its root cause. A wrapper often names only the task. */
     @SuppressWarnings("CatchingUnchecked") // an exception's own methods may throw anything
-    static String detailOf(Throwable failure) {
+    public static String detailOf(Throwable failure) {
         var own = LogText.of(failure);
         try {
             var root = failure;

@@ -52,6 +52,7 @@ public final class BareMessages {
     private final @Nullable Lookup subject;
     private final Map<String, URI> sources;
     private final boolean isAlways;
+    private final boolean hasCodecs;
     private final HandledTypes handled;
     private final BareTypes types;
     private final Set<String> paths = new HashSet<>(Set.of(SPEC_VERSION));
@@ -70,6 +71,7 @@ public final class BareMessages {
         this.type = Lookup.of(requireNonNull(rules.type()));
         this.isAlways = rules.isAlways();
         this.handled = handled;
+        this.hasCodecs = handled.types().all().stream().anyMatch(each -> each.codec() != null);
         this.id = rules.id() == null ? null : Lookup.of(rules.id());
         this.subject = rules.subject() == null ? null : Lookup.of(rules.subject());
         this.sources = rules.sourcesByName(handled.types());
@@ -155,9 +157,7 @@ public final class BareMessages {
             reportOtherType(incoming);
             return incoming;
         }
-        if (incoming.body().length == 0 && ForeignRecords.isOne(incoming))
-            throw new InvalidMessageException(Reason.MALFORMED, "the body is empty");
-        var fields = format.fields(incoming, paths);
+        var fields = fieldsOf(incoming);
         if (fields.containsKey(SPEC_VERSION)) return incoming;
 
         var name = typeOf(incoming, fields);
@@ -178,6 +178,24 @@ public final class BareMessages {
                 headers);
         return new IncomingMessage(
                 incoming.queue(), incoming.exchange(), incoming.routingKey(), properties, incoming.body());
+    }
+
+    /** No rule names a field if a type has a codec. A body that is no JSON may then have a type that this version lacks. */
+    private Map<String, String> fieldsOf(IncomingMessage incoming) {
+        if (hasCodecs && !beginsAsObject(incoming.body())) return Map.of();
+        if (incoming.body().length == 0 && ForeignRecords.isOne(incoming))
+            throw new InvalidMessageException(Reason.MALFORMED, "the body is empty");
+        try {
+            return format.fields(incoming, paths);
+        } catch (InvalidMessageException e) {
+            if (hasCodecs) return Map.of();
+            throw e;
+        }
+    }
+
+    private static boolean beginsAsObject(byte[] body) {
+        for (byte each : body) if (!Character.isWhitespace(each)) return each == '{' || each == (byte) 0xEF;
+        return false;
     }
 
     private void reportOtherType(IncomingMessage incoming) {
@@ -254,7 +272,7 @@ public final class BareMessages {
         var found = subject == null ? null : subject.in(incoming, fields);
         if (found == null) found = ForeignRecords.keyOf(incoming);
         var declared = handled.types().named(name);
-        boolean isInData = declared != null && declared.declaresSubject();
+        boolean isInData = declared != null && declared.declaresSubject() && declared.codec() == null;
         if (found == null && !isInData && subscription.ordering() != Ordering.NONE && !hasMissedSubject.getAndSet(true))
             log.warn(
                     "message without a subject has no order, {} type={} subject-from={}; this is logged once",

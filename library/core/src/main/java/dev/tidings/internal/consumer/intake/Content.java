@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer.intake;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
+import dev.tidings.spi.UnknownTypeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,11 @@ public record Content(
 
     Content(@Nullable Message<?> message, @Nullable Throwable failure) {
         this(message, failure, false);
+    }
+
+    /** Returns whether the attributes are read, and the body still waits for its codec. */
+    boolean awaitsCodec() {
+        return failure == null && message != null && message.data() instanceof UnknownTypeException.Unread;
     }
 
     /** Returns at least the envelope, or throws the failure. */

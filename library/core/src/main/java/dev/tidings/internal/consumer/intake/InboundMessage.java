@@ -3,6 +3,7 @@ package dev.tidings.internal.consumer.intake;
 import static java.util.Objects.requireNonNull;
 
 import dev.tidings.Message;
+import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.monitoring.HeldMessage;
 import dev.tidings.internal.publish.Copy;
 import dev.tidings.internal.subscription.HandledTypes;
@@ -153,6 +154,14 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
         return content();
     }
 
+    /** Returns the content of an attempt with the data that a codec reads. It may wait for the codec. */
+    public final Content withData(Content read) throws InterruptedException {
+        if (!read.awaitsCodec()) return read;
+        var whole = reader.coded().decoded(read, incoming());
+        if (whole.failure() == null) content = whole;
+        return whole;
+    }
+
     /**
      * Returns the message for a handler that begins now. Personal data is decrypted again, because the person may have
      * been erased while the message waited. Any thread may call this.
@@ -176,8 +185,12 @@ public abstract sealed class InboundMessage implements HandledTypes.Asked {
     public final UnhandledMessage unhandled(boolean blocking) {
         var message = content().message();
         var given = incoming();
-        var kept = new IncomingMessage(
-                given.queue(), given.exchange(), given.routingKey(), Copy.unmarked(given.properties()), given.body());
+        var properties = Copy.unmarked(given.properties());
+        // The operator's tools then know that the body is no text.
+        if (properties.contentType() == null
+                && message != null
+                && reader.coded().covers(message.type())) properties = properties.contentType(CodedBody.CONTENT_TYPE);
+        var kept = new IncomingMessage(given.queue(), given.exchange(), given.routingKey(), properties, given.body());
         if (message != null) return UnhandledMessage.of(kept, message, blocking);
         var known = withAttributes().properties();
         var subject = subject();

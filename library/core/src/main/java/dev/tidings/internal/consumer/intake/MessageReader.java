@@ -3,11 +3,13 @@ package dev.tidings.internal.consumer.intake;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.MessageProperties;
+import dev.tidings.internal.codec.Codecs;
 import dev.tidings.internal.personal.UsedKeys;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.subscription.ExchangePast;
 import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.text.OrderKey;
+import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
@@ -37,7 +39,8 @@ public record MessageReader(
         @Nullable BareMessages bare,
         @Nullable RawMessages raw,
         ForeignRecords records,
-        PeerSubjects subjects) {
+        PeerSubjects subjects,
+        CodedBodies coded) {
 
     private static final MessageTypes NONE = MessageTypes.of(List.of());
 
@@ -50,7 +53,8 @@ public record MessageReader(
                 null,
                 null,
                 new ForeignRecords(false),
-                PeerSubjects.NONE);
+                PeerSubjects.NONE,
+                new CodedBodies(NONE, new Codecs(limits, Environment.system())));
     }
 
     /** Returns the names of the handled types, with their {@linkplain BareMessages#otherNames other names}. */

@@ -104,7 +104,8 @@ public final class PeerSubjects {
         if (!isRead) subject = fieldOf(candidates, incoming, format);
         if (subject != null) return ForeignRecords.withSubject(message, fitting(subject));
         if (candidates.isEmpty()) return message;
-        if (!isRead) log.warn("unreadable message has no subject, so it holds up no later one, {} {}", queue, message);
+        if (!isRead && (type == null || type.codec() == null))
+            log.warn("unreadable message has no subject, so it holds up no later one, {} {}", queue, message);
         else if (!hasMissedSubject.getAndSet(true))
             log.warn(
                     "message without a subject has no order, {} type={}; this is logged once",

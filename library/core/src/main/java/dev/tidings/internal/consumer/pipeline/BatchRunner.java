@@ -159,11 +159,11 @@ public final class BatchRunner {
         return inbound.open() && !inbound.isRecalled();
     }
 
-    private static List<Item> plain(List<InboundMessage> messages) {
+    private static List<Item> plain(List<InboundMessage> messages) throws InterruptedException {
         var plain = new ArrayList<Item>();
         for (var inbound : messages) {
             if (inbound.claim() != null || inbound.redelivered() || !isHere(inbound)) continue;
-            var content = inbound.contentForAttempt();
+            var content = inbound.withData(inbound.contentForAttempt());
             if (content.message() != null && content.failure() == null && !TickTurns.mustRunAlone(content.message()))
                 plain.add(new Item(inbound, content, content.message()));
         }

@@ -51,24 +51,27 @@ public record HandlerRunner(Pipeline parts, QueueKind.Rules rules, StoredCopies 
 
     private AttemptOutcome run(Attempt attempt, Message<?> message, Content content) throws Exception {
         return switch (admit(attempt, message)) {
-            case Admission.Handle() -> {
-                var bound = handlerOf(attempt, message, content);
-                try (var turn = turnOf(attempt, message)) {
-                    if (turn == null) yield outOfTurn(attempt, message);
-                    yield parts.calls()
-                            .run(
-                                    message,
-                                    bound.settings(),
-                                    call -> turn.during(() -> trace(
-                                            attempt, message, () -> handle(attempt, content, bound, call, turn))));
-                }
-            }
+            case Admission.Handle() -> runHandler(attempt, attempt.message().withData(content));
             case Admission.Duplicate() -> answerAgain(attempt, message, content);
             case Admission.Skip() -> SKIPPED;
             case Admission.Stored(var adoption) -> new AttemptOutcome.Stored(adoption);
             case Admission.PartlyHandled partly -> new AttemptOutcome.Failed(partly.asFailure(attempt.number()));
             case Admission.TooOld old -> new AttemptOutcome.Failed(old.asFailure(attempt.number()));
         };
+    }
+
+    private AttemptOutcome runHandler(Attempt attempt, Content content) throws Exception {
+        var message = content.requireEnvelope();
+        var bound = handlerOf(attempt, message, content);
+        try (var turn = turnOf(attempt, message)) {
+            if (turn == null) return outOfTurn(attempt, message);
+            return parts.calls()
+                    .run(
+                            message,
+                            bound.settings(),
+                            call -> turn.during(
+                                    () -> trace(attempt, message, () -> handle(attempt, content, bound, call, turn))));
+        }
     }
 
     /** Returns null if the message is a tick that must wait for another. */

@@ -49,12 +49,21 @@ public final class Handlers {
     /** Returns null if the handler gets one message at a time. */
     @Nullable
     BatchHandler<?> ofList(Message<?> message, IncomingMessage incoming) {
-        var key = types.handlerOf(message.type(), incoming);
+        var key = keyOf(message, incoming);
         return key == null ? null : ofLists.get(key);
     }
 
+    /** A codec may return a subclass of the message's type. */
+    private @Nullable HandlerKey keyOf(Message<?> message, IncomingMessage incoming) {
+        var type = types.types().named(message.type());
+        var nearest = type != null && type.codec() != null && type.javaClass().isInstance(message.data())
+                ? types.handlerOf(types.types().typeOfData(message.data()).name(), incoming)
+                : null;
+        return nearest != null ? nearest : types.handlerOf(message.type(), incoming);
+    }
+
     Handling.Bound of(Message<?> message, IncomingMessage incoming) {
-        var key = types.handlerOf(message.type(), incoming);
+        var key = keyOf(message, incoming);
         var bound = key == null ? null : byType.get(key);
         if (bound != null) return bound;
         if (message.data() instanceof RawData raw)

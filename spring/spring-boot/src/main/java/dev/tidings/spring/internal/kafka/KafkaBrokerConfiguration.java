@@ -61,7 +61,7 @@ public class KafkaBrokerConfiguration {
         return KafkaSettings.builder(properties, context).build();
     }
 
-    private static void requireAdapter(String key, String value, ApplicationContext context) {
+    static void requireAdapter(String key, String value, ApplicationContext context) {
         if (!ClassUtils.isPresent("dev.tidings.kafka.KafkaBroker", context.getClassLoader()))
             throw new InvalidPropertyException(
                     key,

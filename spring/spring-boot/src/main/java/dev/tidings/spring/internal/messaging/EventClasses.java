@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.EventObject;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -29,7 +30,9 @@ import org.springframework.util.ClassUtils;
 /** The application's {@link EventClass} beans and {@code tidings.events}. */
 public record EventClasses(List<EventClass<?>> all, MessageTypes types) {
 
-    public static EventClasses of(TidingsProperties properties, ApplicationContext context) {
+    /** @param withKafkaCodec gives a class the serializers of {@code spring.kafka} */
+    public static EventClasses of(
+            TidingsProperties properties, ApplicationContext context, UnaryOperator<EventClass<?>> withKafkaCodec) {
         // Spring ignores a misspelt key, and the events would then take the default route.
         if (!properties.events().isEmpty())
             Binder.get(context.getEnvironment())
@@ -39,7 +42,10 @@ public record EventClasses(List<EventClass<?>> all, MessageTypes types) {
                             new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter()));
         var all = new ArrayList<EventClass<?>>();
         for (EventClass<?> bean : context.getBeansOfType(EventClass.class).values()) all.add(bean);
-        for (var entry : properties.events()) all.add(entry.declaration(context.getClassLoader()));
+        for (var entry : properties.events()) {
+            var declared = entry.declaration(context.getClassLoader());
+            all.add(entry.hasKafkaCodec() ? withKafkaCodec.apply(declared) : declared);
+        }
         all.forEach(each -> refuseSource(each.type()));
         if (omitsTypeHeaders(context.getEnvironment())) all.replaceAll(EventClasses::withoutTypeId);
         all.replaceAll(each -> withTypeId(each, new ApplicationMapper(context)));

@@ -25,9 +25,19 @@ public record EventProperties(
         @Nullable String routingKey,
         @Nullable String subject,
         @Nullable String version,
-        @DefaultValue List<String> headers) {
+        @DefaultValue List<String> headers,
+        @Nullable String codec) {
 
     private static final String KEY = "tidings.events";
+
+    /** Returns whether the class takes the serializers of {@code spring.kafka}. */
+    public boolean hasKafkaCodec() {
+        if (codec == null || codec.equalsIgnoreCase("kafka")) return codec != null;
+        throw new InvalidPropertyException(
+                KEY,
+                "has the unknown codec " + codec,
+                "Write codec: kafka for the serializers of spring.kafka. For any other, define an EventClass bean with codec(…).");
+    }
 
     public EventClass<?> declaration(@Nullable ClassLoader classes) {
         if (type == null || name == null)

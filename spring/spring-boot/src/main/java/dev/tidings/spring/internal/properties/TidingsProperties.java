@@ -18,7 +18,7 @@ import org.springframework.util.unit.DataSize;
  * @param scanPackages Packages to search for records with @EventType, @CommandType or @ReplyType. Default: the
  *     application's packages.
  * @param events Classes that are events without an annotation. Each has a 'type' and a 'name', and optionally
- *     'exchange', 'other-exchanges', 'routing-key', 'subject', 'version' and 'headers'.
+ *     'exchange', 'other-exchanges', 'routing-key', 'subject', 'version', 'headers' and 'codec'.
  * @param springEvents Whether to publish each declared event that goes through Spring's ApplicationEventPublisher.
  * @param localEvents Classes of declared events that 'tidings.spring-events' does not publish.
  * @param logNulls Whether to accept undeclared nulls in the records of messages, and log each place once.

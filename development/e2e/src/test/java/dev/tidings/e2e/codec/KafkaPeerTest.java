@@ -1,0 +1,166 @@
+package dev.tidings.e2e.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.Int32Value;
+import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
+import dev.tidings.Codec;
+import dev.tidings.EventClass;
+import dev.tidings.Place;
+import dev.tidings.Subscription;
+import dev.tidings.e2e.change.Transport;
+import dev.tidings.e2e.kafka.SharedKafka;
+import dev.tidings.testkit.Patience;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The peer is Kafka's own client. */
+@Tag("faults")
+class KafkaPeerTest {
+
+    @RegisterExtension
+    final Depot depot = new Depot(Transport.KAFKA);
+
+    private final Map<String, Object> client = Map.of("bootstrap.servers", SharedKafka.servers());
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void records_have_the_key_the_partition_the_bytes_and_the_headers_of_the_peers(boolean isIdInHeader) {
+        depot.settings.put("apicurio.registry.headers.enabled", String.valueOf(isIdInHeader));
+        var tidings = depot.start(depot.bare().event(depot.parcelClass()).subscribe(ofPeer(depot.notingParcels())));
+        var serializer = depot.serializer();
+
+        Depot.publish(tidings, Depot.parcels(0, 12, 12));
+        depot.awaitEachOnceInOrder(12, 12);
+        for (int number = 0; number < 12; number++) send(serializer, "van-" + number, new Parcel(number, 12));
+
+        var records = read(24);
+        for (int number = 0; number < 12; number++) {
+            var key = "van-" + number;
+            var pair = records.stream().filter(each -> each.key().equals(key)).toList();
+            var ours = pair.getFirst();
+            var theirs = pair.getLast();
+            assertThat(pair).hasSize(2);
+            assertThat(ours.partition()).isEqualTo(theirs.partition());
+            assertThat(ours.value()).isEqualTo(theirs.value());
+            assertThat(theirs.headers().toArray().length > 0).isEqualTo(isIdInHeader);
+            theirs.headers().forEach(header -> assertThat(ours.headers()).contains(header));
+            assertThat(depot.deserializer().deserialize(depot.name, ours.headers(), ours.value()))
+                    .hasToString(new Parcel(number, 12).toString());
+        }
+        await().until(() -> depot.parcels.size() == 24);
+    }
+
+    @Test
+    void an_older_and_a_newer_schema_are_read_in_order() {
+        depot.start(depot.bare().event(depot.parcelClass()).subscribe(ofPeer(depot.notingParcels())));
+
+        send(depot.serializer(), "van-0", generic(Parcel.OLDER, "van-0", 0));
+        send(depot.serializer(), "van-0", generic(Parcel.NEWER, "van-0", 1, true, "glass"));
+
+        depot.awaitEachOnceInOrder(2, 1);
+        assertThat(depot.parcels).map(each -> each.getNote().toString()).containsExactly("none", "glass");
+    }
+
+    @Test
+    void a_foreign_body_names_its_cause_and_holds_up_only_its_key() {
+        var tidings = depot.start(depot.bare().event(depot.parcelClass()).subscribe(ofPeer(depot.notingParcels())));
+
+        send(new StringSerializer(), "van-7", "{\"van\":\"van-7\"}");
+        send(depot.serializer(), "van-7", new Parcel(7, 8));
+        send(depot.serializer(), "van-0", new Parcel(0, 8));
+
+        var letter = depot.afterAnHour(tidings);
+        assertThat(letter.letter().failure().detail()).contains("cannot read the body");
+        assertThat(letter.body()).asString().isEqualTo("{\"van\":\"van-7\"}");
+        await().until(() -> depot.count("unhandled where state = 'BEHIND'") == 1);
+        depot.awaitEachOnceInOrder(1, 8);
+    }
+
+    @Test
+    void the_decoded_class_chooses_the_handler_on_a_topic_with_several_types() {
+        Codec<Message> codec = Codec.of(event -> Any.pack(event).toByteArray(), body -> {
+            var any = Any.parseFrom(body);
+            return any.is(Int32Value.class) ? any.unpack(Int32Value.class) : any.unpack(StringValue.class);
+        });
+        var seen = new CopyOnWriteArrayList<String>();
+        depot.start(depot.bare()
+                .event(EventClass.of(Message.class, "depot.any")
+                        .exchange(depot.name)
+                        .codec(codec))
+                .event(depot.scanClass().codec(codec))
+                .subscribe(ofPeer(depot.subscription()
+                        .on(Message.class, (message, tx) -> seen.add("other"))
+                        .on(
+                                Int32Value.class,
+                                (message, tx) ->
+                                        seen.add("scan " + message.data().getValue())))));
+
+        send(new ByteArraySerializer(), "van-0", Any.pack(Int32Value.of(4)).toByteArray());
+        send(new ByteArraySerializer(), "van-0", Any.pack(StringValue.of("a")).toByteArray());
+
+        await().until(() -> seen.size() == 2);
+        assertThat(seen).containsExactly("scan 4", "other");
+    }
+
+    private static Subscription ofPeer(Subscription subscription) {
+        return subscription
+                .typeFrom(Place.routingKey())
+                .idFrom(Place.messageId())
+                .subjectFrom(Place.header("kafka-key"));
+    }
+
+    private static GenericData.Record generic(Schema schema, Object... values) {
+        var record = new GenericData.Record(schema);
+        for (int i = 0; i < values.length; i++) record.put(i, values[i]);
+        return record;
+    }
+
+    private <V> void send(Serializer<V> serializer, String key, V value) {
+        var headers = new RecordHeaders();
+        var body = serializer.serialize(depot.name, headers, value);
+        try (var producer = new KafkaProducer<>(client, new StringSerializer(), new ByteArraySerializer())) {
+            assertThat(producer.send(new ProducerRecord<>(depot.name, null, key, body, headers)))
+                    .succeedsWithin(Patience.OF_CONTRACTS);
+        }
+    }
+
+    private List<ConsumerRecord<String, byte[]>> read(int count) {
+        var records = new ArrayList<ConsumerRecord<String, byte[]>>();
+        try (var consumer = new KafkaConsumer<>(client, new StringDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(consumer.partitionsFor(depot.name).stream()
+                    .map(each -> new TopicPartition(depot.name, each.partition()))
+                    .toList());
+            consumer.seekToBeginning(consumer.assignment());
+            await().until(() -> {
+                consumer.poll(Duration.ofMillis(50)).forEach(records::add);
+                return records.size() == count;
+            });
+        }
+        return records;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.tidings.internal.consumer.intake;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.tidings.ConfigurationException;
+import dev.tidings.Place;
+import dev.tidings.internal.codec.Codecs;
+import dev.tidings.internal.subscription.Lookup;
+import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.internal.subscription.Route;
+import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.MessageTypes;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Decodes the bodies of one queue's types that have a codec. A codec may wait for a registry, so this happens only on a
+ * worker's thread, once the message is next. Order, inbox and store need only the attributes. Thread-safe.
+ */
+public record CodedBodies(MessageTypes types, Codecs codecs) {
+
+    /** @throws ConfigurationException if the queue would have to look into such a body earlier */
+    public static CodedBodies of(QueueSubscription subscription, Codecs codecs) {
+        for (var type : subscription.types().all()) {
+            if (type.codec() == null) continue;
+            if (subscription.isOwn())
+                throw new ConfigurationException(
+                        type.name() + " has a codec, so no saga can start with it or wait for it."
+                                + " Let a handler publish a record for the saga.");
+            var rules = subscription.bareRules();
+            if (Stream.of(rules.type(), rules.id(), rules.subject())
+                    .filter(Objects::nonNull)
+                    .anyMatch(CodedBodies::isField))
+                throw new ConfigurationException("Subscription " + subscription.queue() + ": " + type.name()
+                        + " has a codec, so Tidings cannot read a field of its body. Take the type, the id and the subject"
+                        + " from a header, the routing-key or the message-id.");
+        }
+        return new CodedBodies(subscription.types(), codecs);
+    }
+
+    private static boolean isField(Place place) {
+        return Lookup.of(place).kind() == Lookup.Kind.FIELD;
+    }
+
+    public boolean covers(String typeName) {
+        var type = types.named(typeName);
+        return type != null && type.codec() != null;
+    }
+
+    /** Returns the content with its data, or with the codec's failure. */
+    Content decoded(Content content, IncomingMessage incoming) throws InterruptedException {
+        var envelope = requireNonNull(content.message());
+        try {
+            var type = requireNonNull(types.named(envelope.type()));
+            return new Content(
+                    envelope.withData(
+                            codecs.decode(type, incoming, Route.of(incoming).exchange())),
+                    null);
+        } catch (RuntimeException e) {
+            return new Content(envelope, e);
+        }
+    }
+}
