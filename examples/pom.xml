@@ -166,9 +166,9 @@
           <plugin>
             <groupId>io.github.ascopes</groupId>
             <artifactId>protobuf-maven-plugin</artifactId>
-            <version>5.1.12</version>
+            <version>3.10.3</version>
             <configuration>
-              <protoc>${protobuf.version}</protoc>
+              <protocVersion>${protobuf.version}</protocVersion>
               <sourceDirectories>${project.basedir}/codecs/src/main/proto</sourceDirectories>
             </configuration>
             <executions>

@@ -97,9 +97,9 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>5.1.12</version>
+        <version>3.10.3</version>
         <configuration>
-          <protoc>${protoc.version}</protoc>
+          <protocVersion>${protoc.version}</protocVersion>
         </configuration>
         <executions>
           <execution>

@@ -142,11 +142,10 @@ class AcceptTest {
     @Tag("faults")
     void the_id_of_a_cloud_event_wins_over_that_of_the_broker() {
         var tidings = harbour.start(watching());
-        var event = """
-            {"specversion":"1.0","id":"e1","source":"urn:test:far","type":"ship.loaded","subject":"ship-0",
-             "time":"%s","correlationid":"c1","tenant":"acme","tidingstick":"x","data":%s}""";
         var time = Instant.now().minusSeconds(5);
-        var body = event.formatted(time, Harbour.dataOf(0, 1));
+        var body = """
+            {"specversion":"1.0","id":"e1","source":"urn:test:far","type":"ship.loaded","subject":"ship-0",
+             "time":"%s","correlationid":"c1","tenant":"acme","tidingstick":"x","data":%s}""".formatted(time, Harbour.dataOf(0, 1));
 
         tidings.accept(
                 harbour.queue, ForeignMessage.of(SOURCE, "copy-1", null, body).subject("group"));
