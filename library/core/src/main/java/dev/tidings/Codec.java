@@ -8,7 +8,7 @@ import java.util.Map;
  * A conversion between an {@linkplain EventClass#codec(Codec) event class} and the bytes of its body, such as Avro or
  * Protobuf. {@code KafkaCodec} in {@code tidings-kafka} makes one from Kafka's serializers. Must be thread-safe.
  *
- * <p>A call may block, for example to ask a schema registry. It runs on another thread, and Tidings waits two seconds for it.
+ * <p>A call may block, for example to ask a schema registry. It runs on another thread, without your thread-locals. Tidings waits two seconds for it.
  * While an earlier call is overdue, Tidings waits 200 ms, and then interrupts the call.
  */
 public interface Codec<T> {
@@ -42,7 +42,7 @@ public interface Codec<T> {
 
     /**
      * Returns the event in a body, for one attempt of its handler. After a failure, the message waits and uses no attempt,
-     * because the cause may be a registry. After an hour it becomes a dead letter. An {@link Error} or an
+     * because the cause may be a registry. After an hour it becomes a dead letter. A {@link VirtualMachineError} or an
      * {@code InvalidMessageException} makes it one at once.
      *
      * @param exchange the exchange or topic to which it was published

@@ -21,6 +21,7 @@ import dev.tidings.contracts.Contract;
 import dev.tidings.contracts.Readability;
 import dev.tidings.e2e.change.Transport;
 import dev.tidings.json.CloudEventsJson;
+import dev.tidings.kafka.KafkaCodec;
 import dev.tidings.operations.failed.BinaryBody;
 import dev.tidings.operations.failed.BodyText;
 import dev.tidings.spi.MessageTypes;
@@ -29,8 +30,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +78,31 @@ class CodecTest {
         tidings.inTransaction(tx -> tx.schedule(Duration.ofMillis(1), Int32Value.of(0)));
 
         await().until(() -> depot.scans.equals(List.of(0)));
+    }
+
+    @Test
+    void a_deserializer_that_two_codecs_share_gets_one_call_at_a_time() throws Exception {
+        var inside = new CountDownLatch(1);
+        var release = new CompletableFuture<Boolean>();
+        var calls = new AtomicInteger();
+        Deserializer<Integer> shared = (topic, body) -> {
+            int call = calls.incrementAndGet();
+            inside.countDown();
+            release.join();
+            return call;
+        };
+        Function<Codec<Integer>, Thread> decoding = codec ->
+                Thread.ofPlatform().daemon().start(new FutureTask<>(() -> codec.decode(new byte[1], "t", Map.of())));
+        decoding.apply(KafkaCodec.of((topic, event) -> new byte[0], shared));
+        inside.await();
+
+        var second = decoding.apply(KafkaCodec.of((topic, event) -> new byte[0], shared));
+
+        var waitedForTurn = new AtomicBoolean();
+        while (calls.get() == 1 && !waitedForTurn.get())
+            waitedForTurn.set(second.getState() == Thread.State.TIMED_WAITING);
+        release.complete(true);
+        assertThat(waitedForTurn).isTrue();
     }
 
     @Test
@@ -131,6 +163,7 @@ class CodecTest {
 
         @Test
         void a_replay_gives_the_handler_the_same_event() {
+            depot.settings.put("apicurio.registry.headers.enabled", "true");
             var isMended = new AtomicBoolean();
             var tidings = depot.start(depot.subscription().on(Parcel.class, (message, tx) -> {
                 if (!isMended.get()) throw new IOException("the van is full");
@@ -138,7 +171,7 @@ class CodecTest {
             }));
             Depot.publish(tidings, Depot.parcels(0, 3, 1));
             var letter = Depot.deadLetter(tidings);
-            assertThat(letter.body()).isEqualTo(bodyOf(0));
+            assertThat(BinaryBody.preview(letter.body(), letter.properties())).contains("Schema id: 1, from apicurio");
 
             isMended.set(true);
             tidings.deadLetters().replay(letter.letter().id());

@@ -1,6 +1,8 @@
 package dev.tidings.e2e.codec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Any;
@@ -11,6 +13,8 @@ import dev.tidings.Codec;
 import dev.tidings.EventClass;
 import dev.tidings.Place;
 import dev.tidings.Subscription;
+import dev.tidings.deadletter.UnhandledFilter;
+import dev.tidings.e2e.Warnings;
 import dev.tidings.e2e.change.Transport;
 import dev.tidings.e2e.kafka.SharedKafka;
 import dev.tidings.testkit.Patience;
@@ -44,6 +48,9 @@ class KafkaPeerTest {
 
     @RegisterExtension
     final Depot depot = new Depot(Transport.KAFKA);
+
+    @RegisterExtension
+    final Warnings warnings = new Warnings();
 
     private final Map<String, Object> client = Map.of("bootstrap.servers", SharedKafka.servers());
 
@@ -101,30 +108,136 @@ class KafkaPeerTest {
         depot.awaitEachOnceInOrder(1, 8);
     }
 
-    @Test
-    void the_decoded_class_chooses_the_handler_on_a_topic_with_several_types() {
-        Codec<Message> codec = Codec.of(event -> Any.pack(event).toByteArray(), body -> {
-            var any = Any.parseFrom(body);
-            return any.is(Int32Value.class) ? any.unpack(Int32Value.class) : any.unpack(StringValue.class);
-        });
-        var seen = new CopyOnWriteArrayList<String>();
-        depot.start(depot.bare()
-                .event(EventClass.of(Message.class, "depot.any")
-                        .exchange(depot.name)
-                        .codec(codec))
-                .event(depot.scanClass().codec(codec))
-                .subscribe(ofPeer(depot.subscription()
-                        .on(Message.class, (message, tx) -> seen.add("other"))
-                        .on(
-                                Int32Value.class,
-                                (message, tx) ->
-                                        seen.add("scan " + message.data().getValue())))));
+    private final Codec<Message> packed = Codec.of(event -> Any.pack(event).toByteArray(), body -> {
+        var any = Any.parseFrom(body);
+        return any.is(Int32Value.class) ? any.unpack(Int32Value.class) : any.unpack(StringValue.class);
+    });
 
+    private EventClass<Message> parent() {
+        return EventClass.of(Message.class, "depot.any")
+                .exchange(depot.name)
+                .routingKey("#")
+                .codec(packed);
+    }
+
+    private Subscription withParent(List<String> seen) {
+        return ofPeer(depot.subscription()
+                .on(Message.class, (message, tx) -> seen.add("other"))
+                .on(
+                        Int32Value.class,
+                        (message, tx) -> seen.add("scan " + message.data().getValue())));
+    }
+
+    @Test
+    void the_decoded_class_chooses_the_handler_also_after_the_peer_has_moved_to_tidings() {
+        var seen = new CopyOnWriteArrayList<String>();
+        var tidings = depot.start(depot.bare()
+                .event(parent())
+                .event(depot.scanClass().codec(packed))
+                .subscribe(withParent(seen)));
         send(new ByteArraySerializer(), "van-0", Any.pack(Int32Value.of(4)).toByteArray());
         send(new ByteArraySerializer(), "van-0", Any.pack(StringValue.of("a")).toByteArray());
+        var moved = depot.start(depot.bare()
+                .event(underOwnName(Int32Value.class, "their.scan"))
+                .event(underOwnName(StringValue.class, "their.text")));
 
-        await().until(() -> seen.size() == 2);
-        assertThat(seen).containsExactly("scan 4", "other");
+        Depot.publish(moved, Int32Value.of(5), StringValue.of("b"));
+
+        await().until(() -> seen.size() == 4);
+        assertThat(seen).containsExactly("scan 4", "other", "scan 5", "other");
+        assertThatThrownBy(() -> Depot.publish(tidings, StringValue.of("undeclared")))
+                .hasMessageContaining("depot.any");
+    }
+
+    private <T extends Message> EventClass<T> underOwnName(Class<T> type, String name) {
+        return EventClass.of(type, name)
+                .exchange(depot.name)
+                .subject(event -> "van-0")
+                .codec(packed);
+    }
+
+    @Test
+    void a_parent_and_the_handlers_of_other_topics_keep_to_their_own_topics() {
+        var seen = new CopyOnWriteArrayList<String>();
+        var tidings = depot.start(depot.bare()
+                .event(parent())
+                .event(depot.scanClass().exchange(depot.name + "_scans").codec(packed))
+                .event(underOwnName(StringValue.class, "own.text").exchange(depot.name + "_out"))
+                .subscribe(withParent(seen).concurrency(1)));
+
+        send(new ByteArraySerializer(), "van-0", Any.pack(Int32Value.of(4)).toByteArray());
+
+        await().until(() -> seen.size() == 1 && depot.count("service_binding") > 0);
+        assertThat(seen).containsExactly("other");
+        assertThat(depot.count("service_binding where type = 'own.text'")).isZero();
+        assertThat(tidings.troubles()).isEmpty();
+    }
+
+    @Test
+    void a_queue_warns_if_it_skips_the_records_of_a_peer_that_has_moved_under_another_name() {
+        depot.start(depot.bare().event(depot.parcelClass()).subscribe(ofPeer(depot.notingParcels())));
+        send(depot.serializer(), "van-0", new Parcel(0, 1));
+        depot.awaitEachOnceInOrder(1, 1);
+
+        Depot.publish(
+                depot.start(depot.bare().event(underOwnName(StringValue.class, "their.text"))), StringValue.of("a"));
+
+        await().until(() -> warnings.lines().toString().contains("key=their.text"));
+    }
+
+    @Test
+    void equal_bytes_of_another_schema_with_copied_headers_are_no_duplicate() {
+        depot.settings.put("apicurio.registry.headers.enabled", "true");
+        var tidings = depot.start(depot.bare().event(depot.parcelClass()).subscribe(ofPeer(depot.notingParcels())));
+        Depot.publish(tidings, new Parcel(0, 1));
+        var first = read(1).getFirst();
+        var other = new RecordHeaders(first.headers().toArray());
+        var sameShape = new Schema.Parser().parse(Parcel.SCHEMA$.toString().replace("none", "other"));
+        var body =
+                depot.serializer().serialize(depot.name, other, generic(sameShape, "van-0", 0, "for Zoë", List.of(7L)));
+        assertThat(body).isEqualTo(first.value());
+
+        send(new ProducerRecord<>(depot.name, null, "van-0", body, other));
+
+        await().until(() -> depot.parcels.size() == 2);
+    }
+
+    record Note(String text) {}
+
+    @Test
+    void neither_a_tombstone_nor_an_empty_json_becomes_an_empty_event() {
+        var notes = depot.name + "_notes";
+        var tidings = depot.start(depot.bare()
+                .event(depot.scanClass())
+                .event(EventClass.of(Note.class, "note.made").exchange(notes))
+                .subscribe(ofPeer(depot.subscription()
+                        .on(Note.class, (message, tx) -> {})
+                        .on(Int32Value.class, (message, tx) -> {}))));
+        var tombstone = new ProducerRecord<String, byte[]>(depot.name, "van-0", null);
+        Map.of("specversion", "1.0", "id", "1", "source", "urn:a", "type", "parcel.scanned")
+                .forEach((name, value) -> tombstone.headers().add("ce_" + name, value.getBytes(UTF_8)));
+
+        send(tombstone);
+        send(new ProducerRecord<>(notes, "van-1", new byte[0]));
+
+        await().until(() -> tidings.deadLetters().count(UnhandledFilter.ALL) == 2);
+    }
+
+    @Test
+    void a_body_that_only_begins_like_quoted_json_keeps_its_bytes() {
+        var body = ("\"{" + "a".repeat(123) + "(\"").getBytes(UTF_8);
+        var seen = new CopyOnWriteArrayList<Integer>();
+        depot.start(depot.bare()
+                .event(depot.scanClass().codec(Codec.of(Int32Value::toByteArray, bytes -> Int32Value.of(bytes.length))))
+                .subscribe(ofPeer(depot.subscription()
+                        .on(
+                                Int32Value.class,
+                                (message, tx) -> seen.add(message.data().getValue())))));
+
+        send(new ByteArraySerializer(), "van-0", body);
+
+        await().until(() -> !seen.isEmpty());
+        assertThat(seen).containsExactly(body.length);
     }
 
     private static Subscription ofPeer(Subscription subscription) {
@@ -143,9 +256,12 @@ class KafkaPeerTest {
     private <V> void send(Serializer<V> serializer, String key, V value) {
         var headers = new RecordHeaders();
         var body = serializer.serialize(depot.name, headers, value);
+        send(new ProducerRecord<>(depot.name, null, key, body, headers));
+    }
+
+    private void send(ProducerRecord<String, byte[]> record) {
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new ByteArraySerializer())) {
-            assertThat(producer.send(new ProducerRecord<>(depot.name, null, key, body, headers)))
-                    .succeedsWithin(Patience.OF_CONTRACTS);
+            assertThat(producer.send(record)).succeedsWithin(Patience.OF_CONTRACTS);
         }
     }
 

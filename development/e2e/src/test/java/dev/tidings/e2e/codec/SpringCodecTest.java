@@ -21,7 +21,8 @@ class SpringCodecTest {
     void one_property_takes_the_serializer_of_spring_kafka_with_its_settings() {
         depot.start(depot.noting());
 
-        try (var context = SpringDepot.start(depot, List.of())) {
+        try (var context =
+                SpringDepot.start(depot, List.of(), "spring.kafka.properties.value.serializer=ignored.by.Boot")) {
             Depot.publish(context.getBean(Tidings.class), Depot.parcels(0, 10, 3));
 
             depot.awaitEachOnceInOrder(10, 3);
@@ -33,10 +34,16 @@ class SpringCodecTest {
         "spring.kafka.producer.key-serializer=io.apicurio.registry.serde.avro.AvroKafkaSerializer, other partitions",
         "spring.kafka.producer.key-serializer=org.apache.kafka.common.serialization.LongSerializer, kafka-key-type=long",
         "spring.kafka.producer.value-serializer=com.acme.Missing, no Serializer on the class path",
+        "spring.kafka.producer.key-serializer=org.apache.kafka.common.serialization.LongSerializer"
+                + " tidings.events[0].headers=kafka-key-type=int, kafka-key-type=long",
+        "spring.kafka.properties.key.serializer.encoding=UTF-16, in UTF-8",
+        "spring.kafka.consumer.value-deserializer=org.springframework.kafka.support.serializer.ErrorHandlingDeserializer"
+                + " spring.kafka.properties.spring.deserializer.validator.class=com.acme.Rules, validate in your handler",
         "tidings.events[0].codec=avro, unknown codec avro"
     })
-    void a_setting_that_cannot_work_stops_the_start(String property, String advice) {
-        assertThatThrownBy(() -> SpringDepot.start(depot, List.of(), property).close())
+    void a_setting_that_cannot_work_stops_the_start(String properties, String advice) {
+        assertThatThrownBy(() -> SpringDepot.start(depot, List.of(), properties.split(" ", -1))
+                        .close())
                 .hasStackTraceContaining(advice);
     }
 }

@@ -113,7 +113,8 @@ public final class Codecs {
                     type,
                     "it has returned a " + event.getClass().getName() + " instead of a "
                             + type.javaClass().getName()
-                            + ". Let it read generated classes, or declare a parent of all classes of " + topic,
+                            + ". Let it read generated classes, or declare a parent of all classes of " + topic
+                            + " with the routing key #",
                     null);
         return event;
     }

@@ -52,7 +52,7 @@ public final class CodedBody {
     }
 
     /** Returns the texts and the binary values among the headers of a message. */
-    static Map<String, byte[]> headersOf(MessageProperties properties) {
+    public static Map<String, byte[]> headersOf(MessageProperties properties) {
         var headers = HashMap.<String, byte[]>newHashMap(properties.headers().size());
         properties.headers().forEach((name, value) -> {
             if (value instanceof byte[] bytes) headers.put(name, bytes.clone());

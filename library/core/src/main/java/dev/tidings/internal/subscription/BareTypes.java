@@ -109,7 +109,7 @@ public final class BareTypes {
                     Reason.INVALID_ENVELOPE,
                     "the record has no routing key, and its topic has the types " + all
                             + ". Take the type from a header or a field, with typeFrom(…) or the property type-from."
-                            + " With a codec, declare and handle a parent of these classes");
+                            + " With a codec, declare a parent of these classes with the routing key #, and handle it");
         return all.isEmpty() ? route.key() : all.getFirst();
     }
 
@@ -120,6 +120,7 @@ public final class BareTypes {
                 .toList();
         for (var parent : onTopic)
             if (parent.codec() != null
+                    && parent.routingKey().equals("#")
                     && onTopic.size() == names.size()
                     && onTopic.stream().allMatch(each -> parent.javaClass().isAssignableFrom(each.javaClass())))
                 return parent.name();

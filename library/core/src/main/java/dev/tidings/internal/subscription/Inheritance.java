@@ -76,10 +76,20 @@ public final class Inheritance {
                 var parents = subtypes.nearestTo(type).stream()
                         .flatMap(parent -> keys.stream().filter(key -> key.type() == parent))
                         .toList();
+                if (!parents.isEmpty() && parents.stream().allMatch(parent -> isCodedElsewhere(parent, exchange)))
+                    continue;
                 candidates.add(new Candidate(type, exchange, parents, subtypes.hasDeclaredParent(type)));
             }
         candidates.sort(Comparator.comparing(each -> each.type().name()));
         return candidates;
+    }
+
+    /** All generated classes have one parent, so with a codec it stands only for its own exchanges. */
+    private boolean isCodedElsewhere(HandlerKey parent, String exchange) {
+        return known.all().stream()
+                .anyMatch(each -> each.javaClass() == parent.type()
+                        && each.codec() != null
+                        && !each.exchanges().contains(exchange));
     }
 
     /** Returns whether a type goes straight to another queue, or to a handler for a pattern. */

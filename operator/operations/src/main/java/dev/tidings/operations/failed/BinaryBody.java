@@ -25,12 +25,17 @@ public final class BinaryBody {
                 .results()
                 .map(each -> '"' + each.group() + '"')
                 .toList();
-        return schemaOf(body) + (texts.isEmpty() ? "" : "Texts: " + String.join(", ", texts) + "\n") + "\n"
+        return schemaOf(body, properties) + (texts.isEmpty() ? "" : "Texts: " + String.join(", ", texts) + "\n") + "\n"
                 + dump(body, end);
     }
 
     /** The serializers of registries usually begin a body with a zero and the id. Protobuf itself never begins so. */
-    private static String schemaOf(byte[] body) {
+    private static String schemaOf(byte[] body, MessageProperties properties) {
+        for (var header : CodedBody.headersOf(properties).entrySet())
+            if (header.getKey().matches("apicurio\\.value\\.(global|content)Id")
+                    && header.getValue().length == Long.BYTES)
+                return "Schema id: " + ByteBuffer.wrap(header.getValue()).getLong() + ", from " + header.getKey()
+                        + "\n";
         if (body.length < 1 + Integer.BYTES || body[0] != 0)
             return "The body names no schema. Its id may be in a header.\n";
         return "Schema id: " + ByteBuffer.wrap(body).getInt(1) + ", if the body has Confluent's framing\n";

@@ -57,12 +57,14 @@ final class Member implements ConsumerRebalanceListener {
     private final Commits commits;
     private final Barrier barrier;
     private final MovedKeys movedKeys;
+    private final MovedPublishers movedPublishers;
     private final Map<TopicPartition, Partition> owned = new HashMap<>();
     private final Interval positions = new Interval(Duration.ofSeconds(1));
     private boolean isWorking;
 
     Member(String queue, Supervisor supervisor, Set<Topic> sources, Dispatcher dispatcher, Cluster cluster) {
         this.queue = queue;
+        this.movedPublishers = new MovedPublishers(queue);
         this.ownTopic = cluster.layout().topicOf(queue);
         this.declared = supervisor::wanted;
         this.isOrdered = declared.get().orderedQueues().contains(queue);
@@ -145,10 +147,12 @@ final class Member implements ConsumerRebalanceListener {
             for (var record : all) {
                 var key = Records.routingKey(record);
                 if (key == null) cluster.growth().metForeignRecord(partition.topic());
+                if (key == null) movedPublishers.metForeignRecord(id.topic());
                 var verdict =
                         id.topic().equals(ownTopic) ? BindingFilter.Verdict.DELIVER : filter.judge(id.topic(), key);
                 if (verdict == BindingFilter.Verdict.DELIVER)
                     wanted.add(Fetched.of(record, key, partition.topic(), queue, ownTopic, cluster.isHosted()));
+                if (verdict == BindingFilter.Verdict.SKIP && key != null) movedPublishers.skipped(record, key);
                 if (verdict != BindingFilter.Verdict.UNKNOWN) continue;
                 to = record.offset();
                 source.seek(id, to);

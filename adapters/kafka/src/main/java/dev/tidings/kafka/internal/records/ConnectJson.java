@@ -31,7 +31,10 @@ final class ConnectJson {
         var payload = payloadOf(bytes);
         if (payload == null) return bytes;
         var text = unquoted(payload);
-        return (text != null && text.stripLeading().startsWith("{") ? text : payload).getBytes(UTF_8);
+        boolean isObject = text != null
+                && text.stripLeading().startsWith("{")
+                && text.stripTrailing().endsWith("}");
+        return (isObject ? text : payload).getBytes(UTF_8);
     }
 
     static byte[] key(byte[] bytes) {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -43,6 +44,9 @@ public final class Records {
 
     /** Of the value. It shows that a program has copied the headers to a record of its own, even on the same topic. */
     private static final String CHECKSUM = "tidings-crc32c";
+
+    /** The checksum of a codec's binary headers, and their names. Two classes can have equal bytes, but not one schema. */
+    private static final String SCHEMA_CHECKSUM = "tidings-crc32c-of-headers";
 
     private static final Set<String> OURS = Set.of(
             ID, CORRELATION_ID, REPLY_TO, TYPE, APP, TIME, Keys.TYPE, ForeignRecords.KEY, ForeignRecords.TOMBSTONE);
@@ -90,8 +94,39 @@ public final class Records {
         var time = properties.timestamp();
         if (time != null) add(headers, TIME, Long.toString(time.toEpochMilli()));
         headers.add(CHECKSUM, checksumOf(message.body()));
+        if (CodedBody.isIn(properties)) addSchemaChecksum(headers, properties);
         add(headers, ROUTE, topic + " " + message.routingKey());
         return record;
+    }
+
+    private static void addSchemaChecksum(Headers headers, MessageProperties properties) {
+        var names = properties.headers().keySet().stream()
+                .filter(name -> name.startsWith(CodedBody.BINARY_HEADER))
+                .map(name -> name.substring(CodedBody.BINARY_HEADER.length()))
+                .toList();
+        if (!names.isEmpty()) headers.add(SCHEMA_CHECKSUM, schemaChecksumOf(headers, names));
+    }
+
+    private static byte[] schemaChecksumOf(Headers headers, List<String> names) {
+        var checksum = new CRC32C();
+        for (var name : names) {
+            var header = headers.lastHeader(name);
+            if (header != null && header.value() != null) checksum.update(header.value());
+        }
+        return (Long.toHexString(checksum.getValue()) + " " + String.join(" ", names)).getBytes(UTF_8);
+    }
+
+    private static boolean hasOtherSchema(Headers headers) {
+        var header = headers.lastHeader(SCHEMA_CHECKSUM);
+        if (header == null || header.value() == null) return false;
+        var words = List.of(new String(header.value(), UTF_8).split(" ", -1));
+        return !Arrays.equals(header.value(), schemaChecksumOf(headers, words.subList(1, words.size())));
+    }
+
+    /** Returns whether Tidings has written the record with a codec. */
+    public static boolean hasCodec(ConsumerRecord<byte[], byte[]> record) {
+        var header = record.headers().lastHeader(CONTENT_TYPE);
+        return header != null && Arrays.equals(header.value(), CodedBody.CONTENT_TYPE.getBytes(UTF_8));
     }
 
     private static int partitionOf(byte[] key, int partitions) {
@@ -131,7 +166,10 @@ public final class Records {
 
     private static boolean hasCopiedHeaders(ConsumerRecord<byte[], byte[]> record) {
         var header = record.headers().lastHeader(CHECKSUM);
-        return header != null && (record.value() == null || !Arrays.equals(header.value(), checksumOf(record.value())));
+        if (header == null) return false;
+        return record.value() == null
+                || !Arrays.equals(header.value(), checksumOf(record.value()))
+                || hasOtherSchema(record.headers());
     }
 
     private static byte[] checksumOf(byte[] value) {
@@ -173,7 +211,7 @@ public final class Records {
             ConsumerRecord<byte[], byte[]> record, Function<byte[], Object> reader) {
         var headers = new HashMap<String, Object>();
         for (var header : record.headers()) {
-            if (header.key().equals(ROUTE) || header.key().equals(CHECKSUM)) continue;
+            if (header.key().equals(ROUTE) || header.key().startsWith(CHECKSUM)) continue;
             var name = renamed(header.key(), ATTRIBUTE_ON_KAFKA, ATTRIBUTE);
             if (header.value() == null) headers.remove(name);
             else headers.put(name, reader.apply(header.value()));

@@ -1,40 +1,36 @@
 package dev.tidings.kafka.internal.records;
 
 import dev.tidings.Codec;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Calls serializers as Kafka's clients do. A consumer has one thread, so a deserializer need not be thread-safe, and its
- * calls take turns. A call that waits for the registry loses its turn, so that bodies with a cached schema go on.
- */
+/** Calls serializers as Kafka's clients do. */
 public final class SerializerCodec<T> implements Codec<T> {
-
-    private static final long LONGEST_TURN = TimeUnit.SECONDS.toNanos(2);
 
     private final Serializer<? super T> serializer;
     private final Deserializer<?> deserializer;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition free = lock.newCondition();
-    private @Nullable Thread holder; // guarded by lock
-    private long heldSince; // guarded by lock
+    private final DeserializerTurns turns;
 
     public SerializerCodec(Serializer<? super T> serializer, Deserializer<?> deserializer) {
         this.serializer = serializer;
         this.deserializer = deserializer;
+        this.turns = DeserializerTurns.of(deserializer);
     }
 
     @Override
-    public byte[] encode(T event, String topic, Map<String, byte[]> headers) {
+    public byte[] encode(T event, String topic, Map<String, byte[]> headers) throws IOException {
         var written = new RecordHeaders();
-        var body = serializer.serialize(topic, written, event);
+        byte[] body;
+        try {
+            body = serializer.serialize(topic, written, event);
+        } catch (RetriableException e) {
+            throw new IOException(e);
+        }
         for (var header : written)
             if (header.value() == null || headers.put(header.key(), header.value()) != null)
                 throw new IllegalArgumentException(
@@ -47,34 +43,11 @@ public final class SerializerCodec<T> implements Codec<T> {
     public T decode(byte[] body, String topic, Map<String, byte[]> headers) throws InterruptedException {
         var given = new RecordHeaders();
         headers.forEach(given::add);
-        takeTurn();
+        turns.take();
         try {
             return (T) deserializer.deserialize(topic, given, ByteBuffer.wrap(body));
         } finally {
-            endTurn();
-        }
-    }
-
-    private void takeTurn() throws InterruptedException {
-        lock.lock();
-        try {
-            while (holder != null && System.nanoTime() - heldSince < LONGEST_TURN)
-                free.awaitNanos(heldSince + LONGEST_TURN - System.nanoTime());
-            holder = Thread.currentThread();
-            heldSince = System.nanoTime();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void endTurn() {
-        lock.lock();
-        try {
-            if (!Thread.currentThread().equals(holder)) return;
-            holder = null;
-            free.signal();
-        } finally {
-            lock.unlock();
+            turns.end();
         }
     }
 }

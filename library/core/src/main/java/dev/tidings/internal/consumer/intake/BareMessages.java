@@ -20,6 +20,7 @@ import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageFormat;
+import dev.tidings.spi.MessageType;
 import dev.tidings.spi.store.Claimed;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -161,6 +162,7 @@ public final class BareMessages {
         if (fields.containsKey(SPEC_VERSION)) return incoming;
 
         var name = typeOf(incoming, fields);
+        if (hasCodecs) requireBody(incoming, handled.types().named(name));
         var messageId = idOf(incoming, fields, name, inbound.claim());
         var headers = BinaryHeaders.of(messageId, sourceOf(name, inbound), name, subjectOf(incoming, fields, name));
         theirs.headers().forEach((header, value) -> {
@@ -191,6 +193,12 @@ public final class BareMessages {
             if (hasCodecs) return Map.of();
             throw e;
         }
+    }
+
+    /** Only a codec can read an empty body. */
+    private static void requireBody(IncomingMessage incoming, @Nullable MessageType type) {
+        if (type != null && type.codec() == null && incoming.body().length == 0 && ForeignRecords.isOne(incoming))
+            throw new InvalidMessageException(Reason.MALFORMED, "the body is empty");
     }
 
     private static boolean beginsAsObject(byte[] body) {

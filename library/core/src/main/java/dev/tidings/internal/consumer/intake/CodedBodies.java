@@ -5,13 +5,19 @@ import static java.util.Objects.requireNonNull;
 import dev.tidings.ConfigurationException;
 import dev.tidings.Place;
 import dev.tidings.internal.codec.Codecs;
+import dev.tidings.internal.codec.CodedBody;
+import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.subscription.Lookup;
 import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.subscription.Route;
 import dev.tidings.spi.IncomingMessage;
+import dev.tidings.spi.InvalidMessageException;
+import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageTypes;
+import java.util.HashMap;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the bodies of one queue's types that have a codec. A codec may wait for a registry, so this happens only on a
@@ -47,10 +53,35 @@ public record CodedBodies(MessageTypes types, Codecs codecs) {
         return type != null && type.codec() != null;
     }
 
+    /**
+     * Gives a codec's message of an unknown type the type that takes each key of its exchange. So a parent goes on getting
+     * the classes of its topic when their publisher moves to Tidings, and names them. Returns null for any other message.
+     */
+    @Nullable
+    IncomingMessage asDeclared(IncomingMessage incoming) {
+        var given = incoming.properties();
+        var name = CodedBody.isIn(given) ? BinaryHeaders.typeIn(given) : null;
+        if (name == null || types.named(name) != null) return null;
+        var route = Route.of(incoming);
+        var matching = types.all().stream()
+                .filter(each -> each.codec() != null && each.exchanges().contains(route.exchange()))
+                .filter(each -> each.routingKey().equals("#"))
+                .toList();
+        if (matching.size() != 1) return null;
+        var headers = new HashMap<>(given.headers());
+        headers.put("cloudEvents_type", matching.getFirst().name());
+        headers.remove("cloudEvents_dataschema");
+        return new IncomingMessage(
+                incoming.queue(), incoming.exchange(), incoming.routingKey(), given.headers(headers), incoming.body());
+    }
+
     /** Returns the content with its data, or with the codec's failure. */
     Content decoded(Content content, IncomingMessage incoming) throws InterruptedException {
         var envelope = requireNonNull(content.message());
         try {
+            if (ForeignRecords.isOne(incoming) && incoming.properties().text(ForeignRecords.TOMBSTONE) != null)
+                throw new InvalidMessageException(
+                        Reason.INVALID_DATA, "the record is a tombstone: it has no value for the codec to read");
             var type = requireNonNull(types.named(envelope.type()));
             return new Content(
                     envelope.withData(

@@ -76,6 +76,8 @@ public record MessageReader(
                 requireSize(inbound.incoming().body().length);
                 inbound.translateWith(bare);
             }
+            var declared = coded.asDeclared(inbound.withAttributes());
+            if (declared != null) inbound.translateTo(declared);
             var content = records.completed(decode(inbound), inbound);
             var message = content.message();
             if (message == null) return content;

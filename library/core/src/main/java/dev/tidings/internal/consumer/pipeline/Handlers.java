@@ -7,6 +7,7 @@ import dev.tidings.internal.handler.Handling;
 import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.subscription.HandlerKey;
 import dev.tidings.internal.subscription.QueueSubscription;
+import dev.tidings.internal.subscription.Route;
 import dev.tidings.internal.subscription.RoutePattern;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
@@ -56,9 +57,13 @@ public final class Handlers {
     /** A codec may return a subclass of the message's type. */
     private @Nullable HandlerKey keyOf(Message<?> message, IncomingMessage incoming) {
         var type = types.types().named(message.type());
-        var nearest = type != null && type.codec() != null && type.javaClass().isInstance(message.data())
-                ? types.handlerOf(types.types().typeOfData(message.data()).name(), incoming)
-                : null;
+        if (type == null || type.codec() == null || !type.javaClass().isInstance(message.data()))
+            return types.handlerOf(message.type(), incoming);
+        var decoded = types.types().typeOfData(message.data());
+        var exchange = Route.of(incoming).exchange();
+        boolean isOfOtherTopic =
+                type.exchanges().contains(exchange) && !decoded.exchanges().contains(exchange);
+        var nearest = isOfOtherTopic ? null : types.handlerOf(decoded.name(), incoming);
         return nearest != null ? nearest : types.handlerOf(message.type(), incoming);
     }
 

@@ -93,7 +93,7 @@ final class SpringKafkaProperties {
         return Optional.of(binder.bind(key, String.class).orElseGet(() -> "")).filter(StringUtils::hasText);
     }
 
-    private Map<String, String> mapOf(String key) {
+    Map<String, String> mapOf(String key) {
         return binder.bind(key, Bindable.mapOf(String.class, String.class)).orElseGet(Map::of);
     }
 

@@ -5,6 +5,7 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.EventClass;
 import dev.tidings.kafka.KafkaCodec;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
@@ -42,14 +43,22 @@ final class SpringSerializers {
         var properties = new SpringKafkaProperties(context);
         var producer = properties.producer();
         var consumer = properties.consumer();
-        var writer = classOf(SERIALIZER, producer, "value.serializer");
-        var reader = unwrapped(classOf(DESERIALIZER, consumer, "value.deserializer"), consumer);
+        var ofProducer = properties.mapOf("spring.kafka.producer.properties");
+        var ofConsumer = properties.mapOf("spring.kafka.consumer.properties");
+        var writer = classOf(SERIALIZER, ofProducer, "value.serializer");
+        var reader = unwrapped(classOf(DESERIALIZER, ofConsumer, "value.deserializer"), consumer);
         if (writer == null && reader == null)
             throw InvalidPropertyException.notSet(
                     SERIALIZER,
                     "An event has codec: kafka. Set this property, or " + DESERIALIZER + ". If your code creates the"
                             + " serializers, define an EventClass bean with codec(KafkaCodec.of(…)).");
-        this.keySerializer = classOf(KEY_SERIALIZER, producer, "key.serializer");
+        this.keySerializer = classOf(KEY_SERIALIZER, ofProducer, "key.serializer");
+        var encoding = producer.getOrDefault("key.serializer.encoding", producer.get("serializer.encoding"));
+        if (encoding != null && !encoding.toString().matches("(?i)utf-?8"))
+            throw new InvalidPropertyException(
+                    KEY_SERIALIZER,
+                    "has the encoding " + encoding + ", but Tidings writes keys in UTF-8",
+                    "Go on publishing these events with your KafkaTemplate, from a forwarder.");
         this.serializer = writer != null
                 ? instanceOf(SERIALIZER, writer, Serializer.class)
                 : (topic, event) -> {
@@ -65,10 +74,10 @@ final class SpringSerializers {
         this.codec = KafkaCodec.of(serializer, deserializer);
     }
 
-    /** As in Spring Boot, the client's own property wins. */
-    private @Nullable String classOf(String key, Map<String, Object> client, String own) {
+    /** As in Spring Boot, the client's own properties win, and the common ones do not count. */
+    private @Nullable String classOf(String key, Map<String, String> client, String own) {
         var name = client.containsKey(own)
-                ? client.get(own).toString()
+                ? client.get(own)
                 : context.getEnvironment().getProperty(key);
         return StringUtils.hasText(name) ? name.strip() : null;
     }
@@ -77,6 +86,12 @@ final class SpringSerializers {
     private static @Nullable String unwrapped(@Nullable String name, Map<String, Object> consumer) {
         var delegate = consumer.get("spring.deserializer.value.delegate.class");
         boolean isWrapper = "org.springframework.kafka.support.serializer.ErrorHandlingDeserializer".equals(name);
+        for (var ignored : List.of("spring.deserializer.validator.class", "spring.deserializer.value.function"))
+            if (isWrapper && consumer.containsKey(ignored))
+                throw new InvalidPropertyException(
+                        DESERIALIZER,
+                        "has the setting " + ignored + ", which codec: kafka cannot apply",
+                        "Remove the setting, and validate in your handler. A body that cannot be read becomes a dead letter.");
         return isWrapper && delegate != null ? delegate.toString().strip() : name;
     }
 
@@ -98,12 +113,16 @@ final class SpringSerializers {
     /** The key decides the partition, so it must be the one that the application has written so far. */
     EventClass<?> addTo(EventClass<?> declared) {
         var coded = declared.codec(codec);
-        if (keySerializer == null || declared.headers().containsKey(KEY_TYPE)) return coded;
+        if (keySerializer == null) return coded;
         var keyType = KEY_TYPES.get(keySerializer);
+        var chosen = declared.headers().get(KEY_TYPE);
+        // Another template may write other keys, but two kinds of numbers are a mistake.
+        if (chosen != null && (keyType == null || chosen.equals("text") || chosen.equals(keyType))) return coded;
         if ("text".equals(keyType)) return coded;
         throw new InvalidPropertyException(
                 KEY_SERIALIZER,
-                "is " + keySerializer + ", but Tidings would write the keys of " + declared.name() + " as text",
+                "is " + keySerializer + ", but Tidings would write the keys of " + declared.name() + " as "
+                        + (chosen == null ? "text" : chosen),
                 keyType != null
                         ? "Add \"headers: " + KEY_TYPE + "=" + keyType + "\" to its entry in tidings.events."
                         : "Other keys would reach other partitions, and lose their order. Go on publishing such events with"
