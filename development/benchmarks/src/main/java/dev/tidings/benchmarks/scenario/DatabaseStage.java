@@ -196,7 +196,7 @@ public final class DatabaseStage implements AutoCloseable {
 
     /** Checks that the service that only subscribes has committed this many different messages. */
     public void requireInInbox(int messages) throws SQLException {
-        long found = Long.parseLong(text("select count(*) from " + Schemas.READER + ".inbox"));
+        long found = Long.parseLong(text("select count(distinct id) from " + Schemas.READER + ".inbox"));
         if (found != messages)
             throw new BenchException(messages + " messages were published, but the inbox has " + found + ".");
     }
