@@ -154,6 +154,7 @@
             <version>${avro.version}</version>
             <configuration>
               <sourceDirectory>${project.basedir}/codecs/src/main/avro</sourceDirectory>
+              <stringType>String</stringType>
             </configuration>
             <executions>
               <execution>
@@ -192,7 +193,7 @@
                   <compileSourceRoots>${project.basedir}</compileSourceRoots>
                   <includes>
                     <include>*/src/*/java/**/*.java</include>
-                    <include>target/generated-sources/**/*.java</include>
+                    <include>target/check/generated-sources/**/*.java</include>
                   </includes>
                 </configuration>
               </execution>

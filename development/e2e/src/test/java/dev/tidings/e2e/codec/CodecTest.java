@@ -93,7 +93,7 @@ class CodecTest {
         };
         Function<Codec<Integer>, Thread> decoding = codec ->
                 Thread.ofPlatform().daemon().start(new FutureTask<>(() -> codec.decode(new byte[1], "t", Map.of())));
-        decoding.apply(KafkaCodec.of((topic, event) -> new byte[0], shared));
+        var unused = decoding.apply(KafkaCodec.of((topic, event) -> new byte[0], shared));
         inside.await();
 
         var second = decoding.apply(KafkaCodec.of((topic, event) -> new byte[0], shared));

@@ -31,10 +31,11 @@ final class ConnectJson {
         var payload = payloadOf(bytes);
         if (payload == null) return bytes;
         var text = unquoted(payload);
-        boolean isObject = text != null
-                && text.stripLeading().startsWith("{")
-                && text.stripTrailing().endsWith("}");
-        return (isObject ? text : payload).getBytes(UTF_8);
+        return (text != null && isObject(text.strip()) ? text : payload).getBytes(UTF_8);
+    }
+
+    private static boolean isObject(String text) {
+        return text.startsWith("{") && text.endsWith("}");
     }
 
     static byte[] key(byte[] bytes) {
