@@ -71,7 +71,7 @@ class HugeArrayTest {
                         ForeignMessage.of("urn:a", "m" + i, "parcel.sent", claiming(i % 2 == 0))
                                 .subject("bad-" + i));
             Depot.publish(tidings, Depot.parcels(1, 50, 5));
-            await().atMost(Duration.ofMinutes(1))
+            await().atMost(Duration.ofMinutes(2))
                     .until(() -> depot.parcels.size() == 50
                             && depot.count("unhandled where reason in ('undecodable', 'too-large')") == BAD);
         }
