@@ -56,7 +56,9 @@ class FlowPagesTest {
                         .subscribe(Subscription.of("out.queue")
                                 .forward("order.events", "#", event -> CompletableFuture.completedFuture(null))));
         orders.accept("in.queue", ForeignMessage.of("urn:shop", "1", "order.placed", "{\"order\":\"a\"}"));
-        await().until(() -> console.database().count("select count(*) from orders.service_broker_note") == 2);
+        await().until(() ->
+                console.database().count("select count(*) from orders.service_broker_note where key like 'bridge-%'")
+                        == 2);
 
         var page = settled(console.viewer(), "flow");
 
