@@ -153,6 +153,16 @@ create table operator_job_letters (
     FOREIGN KEY (job) REFERENCES operator_job(id) ON DELETE CASCADE
 );
 
+-- Notes of consoles for each other: the latest repair, a request for an audit, and the digests of shared logins. A
+-- console deletes the expired rows when it writes one.
+create table operator_note (
+    key        text not null,
+    value      text not null,
+    written_at timestamptz not null default clock_timestamp(),
+    expires_at timestamptz not null,
+    PRIMARY KEY (key)
+);
+
 -- Returns the backlog of each place: the number of rows, up to a bound, and the age of the oldest one in milliseconds.
 -- Names of queues and sagas come from indexes, one look-up each, so the cost does not grow with the tables. A failed
 -- message has waited since its publication, or since its arrival if its publisher gave no time ('epoch').

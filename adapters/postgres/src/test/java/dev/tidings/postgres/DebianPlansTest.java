@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.tidings.fixtures.PrivatePostgres;
 import dev.tidings.postgres.fixtures.GrownTables;
 import dev.tidings.postgres.fixtures.OwnSchema;
-import dev.tidings.postgres.fixtures.PrivatePostgres;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;

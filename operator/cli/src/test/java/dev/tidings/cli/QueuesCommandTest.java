@@ -154,7 +154,7 @@ class QueuesCommandTest {
         drop table tidings.service_revision, tidings.service_declaration, tidings.service_link, tidings.service_dropped,
                    tidings.service_broker_note, tidings.archive, tidings.archive_state, tidings.archive_instance,
                    tidings.archive_queue, tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology,
-                   tidings.archive_place, tidings.archive_loss, tidings.archive_outside cascade;
+                   tidings.archive_place, tidings.archive_loss, tidings.archive_outside, tidings.operator_note cascade;
         create or replace function tidings.store_version() returns int language sql as 'select 24'""");
 
         assertEnds("queues list", 1, "--after 24");
@@ -169,7 +169,7 @@ class QueuesCommandTest {
     void the_verbs_work_on_the_tables_of_preview_5() throws SQLException {
         execute("""
         drop table tidings.outbox_route, tidings.outbox_unrouted, tidings.service_topology,
-                   tidings.archive_place, tidings.archive_loss, tidings.archive_outside;
+                   tidings.archive_place, tidings.archive_loss, tidings.archive_outside, tidings.operator_note;
         create or replace function tidings.store_version() returns int language sql as 'select 29'""");
 
         assertEnds("queues remove old", 0, "Removed");

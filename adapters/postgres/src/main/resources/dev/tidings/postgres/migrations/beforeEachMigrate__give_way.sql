@@ -4,7 +4,7 @@ do $$
 begin
     if to_regproc(format('%I.store_version', current_schema())) is not null then
         -- Flyway also runs this file before the application's own migrations, if it has both locations.
-        if store_version() >= 31 then
+        if store_version() >= 32 then
             return;
         end if;
     end if;

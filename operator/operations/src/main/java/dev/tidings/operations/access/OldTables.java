@@ -17,7 +17,13 @@ public final class OldTables {
     private static final int BEFORE_ROUTES = 29;
 
     private static final Set<String> SINCE_PREVIEW_5 = Set.of(
-            "outbox_route", "outbox_unrouted", "service_topology", "archive_place", "archive_loss", "archive_outside");
+            "outbox_route",
+            "outbox_unrouted",
+            "service_topology",
+            "archive_place",
+            "archive_loss",
+            "archive_outside",
+            "operator_note");
 
     private static final Set<String> OF_CHANGES = Set.of(
             "service_revision",

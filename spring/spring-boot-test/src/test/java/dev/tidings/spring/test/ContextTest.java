@@ -143,6 +143,7 @@ class ContextTest {
                         "inbox_consumer",
                         "inbox_horizon",
                         "instance_trouble",
+                        "operator_note",
                         "outbox_floor",
                         "outbox_lane",
                         "outbox_relay",

@@ -62,6 +62,12 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
         return schema.in(read("V2__own_consumers.sql") + "\n" + read("V3__in_turn.sql"));
     }
 
+    /** Creates or updates the tables. Unlike a start, it fails if it cannot update them. */
+    public void migrate() throws SQLException {
+        database.transact(this::createOnce);
+        database.transact(this::updateOnce);
+    }
+
     private static String read(String name) {
         try (var file =
                 requireNonNull(BrokerTables.class.getResourceAsStream("/dev/tidings/postgres/broker/" + name))) {

@@ -47,7 +47,8 @@ public final class MigrationScripts {
             "V28__rows_below_floors.sql",
             "V29__archive.sql",
             "V30__routes.sql",
-            "V31__audit_evidence.sql");
+            "V31__audit_evidence.sql",
+            "V32__work_due.sql");
 
     /**
      * Looks first, because {@code create schema if not exists} needs the right to create schemas even if the schema

@@ -63,7 +63,8 @@ public final class StoreTables {
             "service_topology",
             "archive_place",
             "archive_loss",
-            "archive_outside");
+            "archive_outside",
+            "operator_note");
 
     private StoreTables() {}
 }

@@ -3,8 +3,8 @@ package dev.tidings.postgres.internal.queues;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tidings.fixtures.PrivatePostgres;
 import dev.tidings.postgres.fixtures.OwnSchema;
-import dev.tidings.postgres.fixtures.PrivatePostgres;
 import dev.tidings.testkit.contract.broker.BrokerContract;
 import dev.tidings.testkit.contract.broker.BrokerFixture;
 import dev.tidings.testkit.contract.broker.OrderedQueueContract;

@@ -45,7 +45,7 @@ final class SchemaReference {
                     "operations",
                     "Troubles, the history of messages, bulk jobs and the audit trail.",
                     "operat|message_history|instance_trouble|troubles|needs_attention|backlogs"),
-            new Subject("store", "Functions for the whole schema.", "store|hint_planner"));
+            new Subject("store", "Functions for the whole schema.", "store|hint_planner|work_due"));
 
     private SchemaReference() {}
 

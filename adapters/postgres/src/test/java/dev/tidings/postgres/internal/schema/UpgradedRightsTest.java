@@ -3,10 +3,10 @@ package dev.tidings.postgres.internal.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tidings.fixtures.PrivatePostgres;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.postgres.fixtures.OwnSchema;
-import dev.tidings.postgres.fixtures.PrivatePostgres;
 import dev.tidings.postgres.internal.jdbc.SqlTexts;
 import dev.tidings.postgres.internal.monitoring.PostgresTrends;
 import java.nio.file.Path;
