@@ -19,5 +19,6 @@
   @template.gate(view = view, title = model.title(), content = @`
     <p>${model.reason()}</p>
     <p class="muted">${model.remedy()}</p>
+    @if(view.logoutPage() != null)<p><a class="button" href="${view.logoutPage()}">Log out ${view.user().name()}</a></p>@endif
   `)
 @endif

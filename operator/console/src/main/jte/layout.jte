@@ -31,6 +31,8 @@
     <span class="account-who"><strong>${view.user().name()}</strong> <span>${view.user().role().word()}</span></span>
     @if(view.mayLogOut())
       @template.ui.form(view = view, action = "logout", content = @`<button class="button quiet square" aria-label="Log out" title="Log out">@template.ui.icon(name = "logout")</button>`)
+    @elseif(view.logoutPage() != null)
+      <a class="button quiet square" href="${view.logoutPage()}" aria-label="Log out" title="Log out">@template.ui.icon(name = "logout")</a>
     @endif
   </div>
 </header>

@@ -106,6 +106,7 @@ public final class Launcher {
                 .addSubcommand(ContractsCommand.commandLine(environment))
                 .addSubcommand(new KafkaCommand(environment))
                 .addSubcommand(new MoveQueuesCommand(environment))
+                .addSubcommand(new MigrateCommand(environment))
                 .addSubcommand(new SchemaCommand());
         commandLine.addSubcommand(new CompletionCommand());
         Help.complete(commandLine);

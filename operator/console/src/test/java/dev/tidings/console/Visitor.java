@@ -43,6 +43,13 @@ public final class Visitor {
         return this;
     }
 
+    /** Returns the same browser, whose requests reach another replica. */
+    public Visitor at(URI replica) {
+        var moved = new Visitor(replica);
+        moved.cookie = cookie;
+        return moved;
+    }
+
     /** Loads an address, and follows redirects. */
     public Reply get(String address) {
         return follow(send(request(address)));

@@ -4,11 +4,11 @@ import dev.tidings.ConfigurationException;
 import dev.tidings.cli.text.Printable;
 import dev.tidings.operations.access.EnvironmentVariables;
 import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.services.NamedServers;
 import dev.tidings.operations.services.Outage;
 import dev.tidings.operations.services.Services;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +71,8 @@ public record Databases(Map<String, String> environment, CommandLine command) {
 
     /** @param schemas empty for all */
     public Services.Builder addTo(Services.Builder services, List<String> schemas) throws UnreachableException {
-        var urls = environment.keySet().stream()
-                .filter(key -> key.matches(URL + "(_\\d+)?") && variable(key) != null)
-                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-                .toList();
+        var named = new NamedServers(environment);
+        var urls = named.urls();
         if (urls.isEmpty())
             throw new ParameterException(
                     command,
@@ -82,21 +80,8 @@ public record Databases(Map<String, String> environment, CommandLine command) {
         if (urls.size() > 1 && !schemas.isEmpty())
             throw new ParameterException(
                     command, "--schema needs one database. With several, grant each role only the schemas to show.");
-        for (var url : urls) add(services, url, schemas);
-        return services;
-    }
-
-    /** Each database has credentials of its own, so that no password reaches a server by mistake. */
-    private void add(Services.Builder services, String url, List<String> schemas) throws UnreachableException {
-        var suffix = url.substring(URL.length());
         try {
-            services.database(
-                    environment.getOrDefault(url, ""),
-                    variable("TIDINGS_DATABASE_USER" + suffix),
-                    variable("TIDINGS_DATABASE_PASSWORD" + suffix),
-                    schemas.stream().distinct().toArray(String[]::new));
-        } catch (UnreachableException e) {
-            throw new UnreachableException(url, e.reason(), e.remedy());
+            return named.addDatabases(services, schemas);
         } catch (ConfigurationException e) {
             throw new ParameterException(command, "--schema: " + e.getMessage());
         }

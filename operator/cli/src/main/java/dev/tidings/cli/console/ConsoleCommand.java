@@ -3,10 +3,11 @@ package dev.tidings.cli.console;
 import dev.tidings.cli.access.Databases;
 import dev.tidings.cli.access.Exit;
 import dev.tidings.console.standalone.StandaloneConsole;
+import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.Role;
 import dev.tidings.operations.access.EnvironmentVariables;
-import dev.tidings.operations.access.KafkaAccess;
 import dev.tidings.operations.access.UnreachableException;
+import dev.tidings.operations.services.NamedServers;
 import dev.tidings.operations.services.Services;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -98,6 +99,12 @@ public final class ConsoleCommand implements Callable<Integer> {
             description = "Print no login links, because the output goes to a log. The API creates them instead.")
     private boolean printsNoLink;
 
+    @Option(
+            names = "--share-logins",
+            description = "Keep links and sessions in the database, for several consoles behind one address. They need"
+                    + " the same --public-url and TIDINGS_CONSOLE_TOKEN.")
+    private boolean sharesLogins;
+
     public ConsoleCommand(Map<String, String> environment) {
         this.environment = environment;
     }
@@ -115,6 +122,8 @@ public final class ConsoleCommand implements Callable<Integer> {
             return Exit.DONE;
         } catch (UnreachableException e) {
             return failed(e.address() + ": " + e.reason(), e.remedy());
+        } catch (Refusal e) {
+            return failed(e.reason(), e.remedy());
         } catch (IOException e) {
             return failed(
                     "The console cannot listen on port " + port + ": " + e.getMessage(),
@@ -133,6 +142,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                 .publicAddress(address)
                 .role(role)
                 .token(variable(TOKEN));
+        if (sharesLogins) builder.shareLogins();
         if (name != null) builder.name(name);
         if (!printsNoLink) builder.printLinks(this::printLink);
         try {
@@ -155,15 +165,9 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     private Services services() throws UnreachableException {
         var services = new Databases(environment, spec.commandLine()).addTo(Services.builder(), schemas);
-        var broker = variable(EnvironmentVariables.BROKER_URI);
-        var variables = new EnvironmentVariables(environment);
-        var shared = variables.ofQueues();
-        if (variables.brokers().size() > 1)
-            throw wrong("Set only one of " + String.join(" and ", variables.brokers()) + ".");
-        if (variables.kafkaServers() != null) services.kafka(KafkaAccess.of(variables));
-        if (broker != null) services.broker(broker);
-        if (shared != null) services.queues(shared);
-        return services.build();
+        var brokers = new EnvironmentVariables(environment).brokers();
+        if (brokers.size() > 1) throw wrong("Set only one of " + String.join(" and ", brokers) + ".");
+        return new NamedServers(environment).addBroker(services).build();
     }
 
     private InetAddress listening() {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * @param report null before the first result
- * @param repair null if this console has not planned one
+ * @param repair null if no console has planned one lately
  */
 public record AuditPage(@Nullable AuditReport report, boolean isRunning, Repairs.@Nullable Status repair) {
 

@@ -10,6 +10,7 @@ import dev.tidings.console.web.Routes;
 import dev.tidings.operations.audit.Audits;
 import dev.tidings.operations.audit.RepairRefusal;
 import dev.tidings.operations.audit.Repairs;
+import dev.tidings.operations.audit.Replicas;
 import dev.tidings.operations.audit.Settlements;
 import dev.tidings.operations.audit.Since;
 import dev.tidings.operations.text.Sentences;
@@ -42,12 +43,12 @@ public final class AuditRoutes {
          "stored": 1, "why": ""}""";
 
     private final Audits audits;
-    private final Repairs repairs;
+    private final Replicas replicas;
 
     private AuditRoutes(Context context) {
         var repeated = context.part(Audits.class, () -> new Audits(context.services()).start());
         this.audits = repeated;
-        this.repairs = context.part(Repairs.class, () -> new Repairs(context.services(), repeated::again));
+        this.replicas = context.part(Replicas.class, () -> new Replicas(context.services(), repeated).start());
     }
 
     public static void addTo(Routes routes, Context context) {
@@ -59,7 +60,7 @@ public final class AuditRoutes {
     private void addPages(Routes routes) {
         routes.page(PAGE, Role.VIEWER, call -> call.page("audit/page.jte", page()));
         routes.page(REPAIR, Role.VIEWER, call -> call.page("audit/repair.jte", page()));
-        routes.action(PAGE + "/again", Role.OPERATOR, call -> after(audits::again, () -> call.redirect(PAGE)));
+        routes.action(PAGE + "/again", Role.OPERATOR, call -> after(replicas::auditAgain, () -> call.redirect(PAGE)));
         routes.action(
                 PAGE + "/settle",
                 Role.OPERATOR,
@@ -68,7 +69,7 @@ public final class AuditRoutes {
                 REPAIR + "/plan", Role.OPERATOR, call -> after(() -> begin(call, false), () -> call.redirect(REPAIR)));
         routes.action(
                 REPAIR + "/start", Role.OPERATOR, call -> after(() -> begin(call, true), () -> call.redirect(REPAIR)));
-        routes.action(REPAIR + "/stop", Role.OPERATOR, call -> after(repairs::stop, () -> call.redirect(REPAIR)));
+        routes.action(REPAIR + "/stop", Role.OPERATOR, call -> after(replicas::stop, () -> call.redirect(REPAIR)));
     }
 
     private void addApi(Routes routes) {
@@ -78,7 +79,7 @@ public final class AuditRoutes {
                         "archive/audit",
                         Role.OPERATOR,
                         "Begins an audit.",
-                        call -> after(audits::again, this::auditJson))
+                        call -> after(replicas::auditAgain, this::auditJson))
                 .returns(AUDIT);
         routes.apiPost(
                         "archive/settle",
@@ -88,7 +89,11 @@ public final class AuditRoutes {
                 .requiredField("why", "string", "The reason, for the audit trail.")
                 .refuses(409, "The last audit has found nothing to settle.")
                 .returns("{\"settled\": 10}");
-        routes.apiGet("archive/repair", Role.VIEWER, "Returns the last repair of this console.", call -> repairJson())
+        routes.apiGet(
+                        "archive/repair",
+                        Role.VIEWER,
+                        "Returns the last repair of this console or of its replicas.",
+                        call -> repairJson())
                 .returns(STATUS);
         routes.apiPost(
                         "archive/repair",
@@ -106,7 +111,7 @@ public final class AuditRoutes {
                         "archive/repair/stop",
                         Role.OPERATOR,
                         "Stops the repair.",
-                        call -> after(repairs::stop, this::repairJson))
+                        call -> after(replicas::stop, this::repairJson))
                 .returns(STATUS);
     }
 
@@ -120,20 +125,25 @@ public final class AuditRoutes {
         } catch (RepairRefusal e) {
             throw Refusal.conflict(String.valueOf(e.getMessage()), "");
         } finally {
-            audits.again();
+            replicas.auditAgain();
         }
     }
 
-    private static Response after(Runnable action, Supplier<Response> answer) {
+    private interface Action {
+        void run() throws SQLException;
+    }
+
+    private static Response after(Action action, Supplier<Response> answer) throws SQLException {
         action.run();
         return answer.get();
     }
 
     /** Asks in this order, so that a finished audit never shows with the result before it. */
     private AuditPage page() {
+        var repair = replicas.catchUp();
         boolean isRunning = audits.isRunning();
         var report = audits.last();
-        return new AuditPage(report, isRunning || report == null, repairs.status());
+        return new AuditPage(report, isRunning || report == null, repair);
     }
 
     private Response auditJson() {
@@ -144,15 +154,15 @@ public final class AuditRoutes {
     }
 
     private Response repairJson() {
-        var status = repairs.status();
+        var status = replicas.catchUp();
         return Response.json(status == null ? Json.object().put("state", "none") : status.json());
     }
 
     private void begin(Call call, boolean isConfirmed) {
         var request = new Repairs.Request(call.service().name(), call.text("queue"), since(call));
         try {
-            if (isConfirmed) repairs.start(request, call.user().name(), call.why());
-            else repairs.plan(request);
+            if (isConfirmed) replicas.repair(request, call.user().name(), call.why());
+            else replicas.plan(request);
         } catch (RepairRefusal e) {
             throw Refusal.conflict(String.valueOf(e.getMessage()), "");
         }

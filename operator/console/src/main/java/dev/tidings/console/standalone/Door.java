@@ -4,6 +4,7 @@ import dev.tidings.console.standalone.LoginPage.Occasion;
 import dev.tidings.console.web.Call;
 import dev.tidings.console.web.Json;
 import dev.tidings.console.web.Origins;
+import dev.tidings.console.web.Probe;
 import dev.tidings.console.web.Refusal;
 import dev.tidings.console.web.Request;
 import dev.tidings.console.web.Response;
@@ -35,13 +36,13 @@ final class Door {
 
     private final Settings settings;
     private final InstantSource clock;
-    private final Logins logins;
+    private final LoginStore logins;
     private Instant nextPrint = Instant.MIN;
 
-    Door(Settings settings, InstantSource clock) {
+    Door(Settings settings, LoginStore logins, InstantSource clock) {
         this.settings = settings;
         this.clock = clock;
-        this.logins = new Logins(clock);
+        this.logins = logins;
     }
 
     URI link(String name, Role role) {
@@ -77,6 +78,15 @@ final class Door {
 
     /** @param anonymous the request without its user */
     Response answer(Site site, Request anonymous) {
+        if (Probe.isAskedBy(anonymous.method(), anonymous.path())) return Probe.answer(true);
+        try {
+            return admit(site, anonymous);
+        } catch (Refusal e) { // of the store of logins
+            return site.refuse(anonymous, e);
+        }
+    }
+
+    private Response admit(Site site, Request anonymous) {
         if (!isOwnHost(anonymous.header("Host")))
             return site.refuse(
                     anonymous,
@@ -84,6 +94,8 @@ final class Door {
                             403,
                             "The console does not answer under this host name.",
                             "Start it with --public-url and the address that browsers use."));
+        var welcome = redeem(anonymous);
+        if (welcome != null) return welcome;
         var request = identified(anonymous);
         if (request.path().equals("login")) return login(site, request);
         var response = site.answer(request);
@@ -126,6 +138,8 @@ final class Door {
     }
 
     private @Nullable User session(Request request) {
+        // The error page needs these while the store of logins is down.
+        if (request.path().startsWith("assets/")) return null;
         for (var secret : cookies(request, cookieName(request))) {
             var user = logins.user(secret);
             if (user != null) return user;
@@ -149,19 +163,29 @@ final class Door {
         return page.header("Set-Cookie", wantedCookie(request, WantedPage.cookieOf(request)));
     }
 
+    /** Returns null unless the request has a valid link. It ignores an earlier session, whose database may be down. */
+    private @Nullable Response redeem(Request request) {
+        var secret = hasKey(request) ? logins.redeem(request.query().substring("key=".length())) : null;
+        if (secret == null) return null;
+        boolean wantsPage = !cookies(request, cookieName(request) + WANTED).isEmpty();
+        // A response sets one cookie, so a second visit uses up the wanted page.
+        return Site.finish(request, Response.redirect(wantsPage ? "./login" : "./"))
+                .header("Set-Cookie", cookie(request, secret, Logins.SESSION_LIFE));
+    }
+
+    private static boolean hasKey(Request request) {
+        return request.path().equals("login")
+                && request.method().equals("GET")
+                && request.query().startsWith("key=");
+    }
+
     private Response login(Site site, Request request) {
         if (request.method().equals("POST")) return printLink(site, request);
-        boolean hasKey = request.method().equals("GET") && request.query().startsWith("key=");
-        var secret = hasKey ? logins.redeem(request.query().substring("key=".length())) : null;
         var wanted = cookies(request, cookieName(request) + WANTED).stream().findFirst();
-        // A response sets one cookie, so a second visit uses up the wanted page.
-        if (secret != null)
-            return Site.finish(request, Response.redirect(wanted.isEmpty() ? "./" : "./login"))
-                    .header("Set-Cookie", cookie(request, secret, Logins.SESSION_LIFE));
         if (request.user() != null)
             return Site.finish(request, Response.redirect(WantedPage.addressIn(wanted.orElse(""))))
                     .header("Set-Cookie", wantedCookie(request, ""));
-        return loginPage(site, request, hasKey ? Occasion.LINK_USED : Occasion.NO_SESSION);
+        return loginPage(site, request, hasKey(request) ? Occasion.LINK_USED : Occasion.NO_SESSION);
     }
 
     /** Anybody may ask, because only the owner of the console's output sees the link. */
@@ -205,8 +229,8 @@ final class Door {
 
     /** Browsers share cookies between the ports of a host. Through tunnels, only Host tells two consoles apart. */
     private String cookieName(Request request) {
-        return "tidings-"
-                + Logins.digest(settings.address() + " " + request.header("Host"))
-                        .substring(0, 8);
+        // A proxy may give each replica its own Host.
+        var host = logins instanceof SharedLogins ? "" : request.header("Host");
+        return "tidings-" + Logins.digest(settings.address() + " " + host).substring(0, 8);
     }
 }

@@ -17,7 +17,7 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The unused login links and the sessions. They end with the process. Thread-safe. */
-final class Logins {
+final class Logins implements LoginStore {
 
     static final Duration LINK_LIFE = Duration.ofHours(1);
     static final Duration SESSION_LIFE = Duration.ofHours(12);
@@ -39,24 +39,26 @@ final class Logins {
         this.clock = clock;
     }
 
-    /** Returns the key of a new link. */
-    synchronized String invite(String name, Role role) {
+    @Override
+    public synchronized String invite(String name, Role role) {
         return add(links, new Entry(name, role, clock.instant().plus(LINK_LIFE)));
     }
 
-    /** Uses up a link. Returns the secret of the new session, or null if the key is unknown, used or too old. */
-    synchronized @Nullable String redeem(String key) {
+    @Override
+    public synchronized @Nullable String redeem(String key) {
         var link = current(links.remove(digest(key)));
         if (link == null) return null;
         return add(sessions, new Entry(link.name(), link.role(), clock.instant().plus(SESSION_LIFE)));
     }
 
-    synchronized @Nullable User user(String secret) {
+    @Override
+    public synchronized @Nullable User user(String secret) {
         var session = current(sessions.get(digest(secret)));
         return session == null ? null : new User(session.name(), session.role(), secret);
     }
 
-    synchronized void end(String secret) {
+    @Override
+    public synchronized void end(String secret) {
         sessions.remove(digest(secret));
     }
 

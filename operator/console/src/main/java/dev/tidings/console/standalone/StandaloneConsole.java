@@ -1,5 +1,6 @@
 package dev.tidings.console.standalone;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -41,10 +42,10 @@ public final class StandaloneConsole implements AutoCloseable {
     private final Console console;
     private final RequestThreads threads;
 
-    private StandaloneConsole(HttpServer server, Settings settings, Context context, Routes routes) {
+    private StandaloneConsole(HttpServer server, Settings settings, LoginStore logins, Context context, Routes routes) {
         this.server = server;
         this.settings = settings;
-        this.door = new Door(settings, context.clock());
+        this.door = new Door(settings, logins, context.clock());
         door.addTo(routes);
         this.console = Console.start(context, routes);
         this.threads = new RequestThreads(MOST_REQUESTS, LONGEST_REQUEST);
@@ -134,6 +135,7 @@ public final class StandaloneConsole implements AutoCloseable {
         private @Nullable URI publicAddress;
         private @Nullable String token;
         private @Nullable Consumer<URI> printer;
+        private boolean sharesLogins;
 
         private Builder(Context context, Routes routes) {
             this.context = context;
@@ -176,6 +178,12 @@ public final class StandaloneConsole implements AutoCloseable {
             return this;
         }
 
+        /** Keeps links and sessions in a database, so that they hold on each console with the same token. */
+        public Builder shareLogins() {
+            this.sharesLogins = true;
+            return this;
+        }
+
         /** Lets the login page ask for a new link. The printer shows it to the person who started the console. */
         public Builder printLinks(Consumer<URI> printer) {
             this.printer = printer;
@@ -194,7 +202,7 @@ public final class StandaloneConsole implements AutoCloseable {
                 System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
                 server = HttpServer.create(new InetSocketAddress(host, port), 0);
                 var settings = new Settings(name, role, address(server.getAddress()), token, printer);
-                var standalone = new StandaloneConsole(server, settings, context, routes);
+                var standalone = new StandaloneConsole(server, settings, logins(), context, routes);
                 server.setExecutor(standalone.threads);
                 server.createContext("/", standalone::serve);
                 server.start();
@@ -206,7 +214,16 @@ public final class StandaloneConsole implements AutoCloseable {
             }
         }
 
+        private LoginStore logins() {
+            return sharesLogins
+                    ? new SharedLogins(context.services(), requireNonNull(token))
+                    : new Logins(context.clock());
+        }
+
         void check() {
+            if (sharesLogins && (token == null || publicAddress == null))
+                throw new IllegalArgumentException(
+                        "Consoles that share logins need the same token and the same public URL. Set both.");
             if (port < 0 || port > 65_535) throw new IllegalArgumentException("The port must be within 0 and 65535.");
             if (!Door.isName(name))
                 throw new IllegalArgumentException("The name must be one line of 1 to 100 characters.");

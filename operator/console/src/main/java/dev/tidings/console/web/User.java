@@ -9,8 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param role the highest role; null if the user has none, and may see nothing
  * @param secret binds the tokens of forms. It stays the same during a session, on all instances, and nobody else knows
  *     it
+ * @param logoutPage the address of the server's own page for a logout; null if it has none
  */
-public record User(String name, @Nullable Role role, String secret) {
+public record User(
+        String name,
+        @Nullable Role role,
+        String secret,
+        @Nullable String logoutPage) {
+
+    public User(String name, @Nullable Role role, String secret) {
+        this(name, role, secret, null);
+    }
 
     public User {
         if (secret.isEmpty()) throw new IllegalArgumentException("the secret of user " + name + " is empty");

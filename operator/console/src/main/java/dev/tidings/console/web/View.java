@@ -65,6 +65,12 @@ public final class View {
         return site.has("logout");
     }
 
+    /** Returns the application's page for a logout; null if it has none, or nobody is logged in. */
+    public @Nullable String logoutPage() {
+        var user = request.user();
+        return user == null ? null : user.logoutPage();
+    }
+
     /** Returns the names of all services, for a filter. */
     public List<String> services() {
         return site.context().services().names();

@@ -44,9 +44,17 @@ public final class Repairs implements AutoCloseable {
     public record Request(
             String service, String queue, @Nullable Instant since) {}
 
-    /** @param why the reason of a stop; else empty */
+    /**
+     * @param began tells the repairs of several consoles apart, and orders them
+     * @param why the reason of a stop; else empty
+     */
     public record Status(
-            Request request, Phase phase, @Nullable RepairPlan plan, long stored, String why) {
+            Request request,
+            Instant began,
+            Phase phase,
+            @Nullable RepairPlan plan,
+            long stored,
+            String why) {
 
         public ObjectNode json() {
             var json = plan != null
@@ -72,40 +80,43 @@ public final class Repairs implements AutoCloseable {
     }
 
     /** @throws RepairRefusal while another repair is planned or runs */
-    public void plan(Request request) {
-        begin(request, null);
+    public void plan(Request request, Instant began) {
+        begin(request, began, null);
     }
 
     /** Plans again, because the queue may have moved on, and carries the plan out. */
-    public void start(Request request, String who, String why) {
-        begin(request, new Consent(who, why));
+    public void start(Request request, Instant began, String who, String why) {
+        begin(request, began, new Consent(who, why));
     }
 
-    private synchronized void begin(Request request, @Nullable Consent consent) {
+    private synchronized void begin(Request request, Instant began, @Nullable Consent consent) {
         var other = status;
-        if (other != null && other.phase().isActive())
-            throw new RepairRefusal("The console is busy with the repair of "
-                    + other.request().queue() + ". Wait for its end, or stop it.");
-        status = new Status(request, Phase.PLANNING, null, 0, "");
+        if (other != null && other.phase().isActive()) throw busyWith(other);
+        status = new Status(request, began, Phase.PLANNING, null, 0, "");
         isStopping = false;
         thread = Thread.ofPlatform().daemon().name("tidings-repair").start(() -> {
-            var end = run(request, consent);
+            var end = run(request, began, consent);
             if (consent != null) afterChange.run();
             status = end;
         });
     }
 
-    private Status run(Request request, @Nullable Consent consent) {
+    static RepairRefusal busyWith(Status other) {
+        return new RepairRefusal("The console is busy with the repair of "
+                + other.request().queue() + ". Wait for its end, or stop it.");
+    }
+
+    private Status run(Request request, Instant began, @Nullable Consent consent) {
         try {
             var repair = Repair.of(services.all(), request.service(), request.queue(), request.since());
             var plan = repair.plan();
-            if (consent == null) return new Status(request, Phase.PLANNED, plan, 0, "");
+            if (consent == null) return new Status(request, began, Phase.PLANNED, plan, 0, "");
             LongConsumer progress = count -> {
-                status = new Status(request, Phase.RUNNING, plan, count, "");
+                status = new Status(request, began, Phase.RUNNING, plan, count, "");
                 if (isStopping) throw new RepairRefusal("stopped");
             };
             progress.accept(0);
-            return new Status(request, Phase.DONE, plan, repair.run(consent.who(), consent.why(), progress), "");
+            return new Status(request, began, Phase.DONE, plan, repair.run(consent.who(), consent.why(), progress), "");
         } catch (SQLException e) {
             var outage = services.outage("", e);
             return stopped(outage.reason() + ". " + outage.remedy());
@@ -121,6 +132,7 @@ public final class Repairs implements AutoCloseable {
         var last = requireNonNull(status);
         return new Status(
                 last.request(),
+                last.began(),
                 Phase.STOPPED,
                 last.plan(),
                 last.stored(),
