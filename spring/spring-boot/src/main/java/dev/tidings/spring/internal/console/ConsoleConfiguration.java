@@ -1,5 +1,6 @@
 package dev.tidings.spring.internal.console;
 
+import dev.tidings.console.web.Probe;
 import dev.tidings.spi.store.Store;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
 import dev.tidings.spring.internal.properties.TidingsProperties;
@@ -10,10 +11,12 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -57,6 +60,7 @@ public class ConsoleConfiguration {
                 ObjectProvider<Store> store,
                 ObjectProvider<DatabaseSelection> database,
                 ConfigurableApplicationContext context) {
+            if (properties.console().allServices()) return new ConsoleLifecycle(AllServices.of(context));
             if (store.getIfAvailable() == null || database.getIfAvailable() == null)
                 throw new InvalidPropertyException(
                         ENABLED,
@@ -71,6 +75,16 @@ public class ConsoleConfiguration {
         ConsoleAddress tidingsConsoleAddress(TidingsProperties properties, ServletContext servlets) {
             return new ConsoleAddress(
                     servlets.getContextPath() + properties.console().path());
+        }
+
+        @Bean
+        FilterRegistrationBean<ProbeFilter> tidingsConsoleProbe(
+                TidingsProperties properties, ObjectProvider<ConsoleLifecycle> lifecycles) {
+            var registration = new FilterRegistrationBean<>(
+                    new ProbeFilter(() -> lifecycles.getObject().isRunning()));
+            registration.addUrlPatterns(properties.console().path() + "/" + Probe.PATH);
+            registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+            return registration;
         }
 
         /** A servlet, not a filter: every filter of the application then runs first, whatever its order. */

@@ -59,7 +59,8 @@ final class ConsoleServlet extends HttpServlet {
             throws IOException {
         var secret = FormSecret.of(http);
         var principal = http.getUserPrincipal();
-        var user = principal == null ? null : new User(principal.getName(), roleOf(http), secret.value());
+        var logout = settings.logoutPath() == null ? null : http.getContextPath() + settings.logoutPath();
+        var user = principal == null ? null : new User(principal.getName(), roleOf(http), secret.value(), logout);
         boolean isAdmitted = user != null && user.role() != null;
         boolean hasForms = isAdmitted && !path.startsWith("api/") && !path.startsWith("assets/");
         var request = new Request(
@@ -121,7 +122,7 @@ final class ConsoleServlet extends HttpServlet {
                 String.valueOf(properties.getPropertyValue("token")));
     }
 
-    private static void send(Response response, HttpServletRequest http, HttpServletResponse out) throws IOException {
+    static void send(Response response, HttpServletRequest http, HttpServletResponse out) throws IOException {
         out.setStatus(response.status());
         response.headers().forEach((name, value) -> {
             if (name.equals("Vary")) out.addHeader(name, value); // a filter may have named other headers

@@ -306,13 +306,19 @@ public record TidingsProperties(
      * @param viewerRole The application's role that may see counts, lists and findings.
      * @param readerRole The application's role that may also see bodies, headers, stack traces and states.
      * @param operatorRole The application's role that may also change things.
+     * @param allServices Whether to show all services in the databases of TIDINGS_DATABASE_URL, TIDINGS_DATABASE_URL_2
+     *     and so on, as the command-line tool does. It also works with tidings.enabled=false.
+     * @param logoutPath Path of the application's logout page below the context path, such as /logout. The console links
+     *     to it. Default: no link.
      */
     public record Console(
             @DefaultValue("false") boolean enabled,
             @DefaultValue("/tidings") String path,
             @DefaultValue("TIDINGS_VIEWER") String viewerRole,
             @DefaultValue("TIDINGS_READER") String readerRole,
-            @DefaultValue("TIDINGS_OPERATOR") String operatorRole) {
+            @DefaultValue("TIDINGS_OPERATOR") String operatorRole,
+            @DefaultValue("false") boolean allServices,
+            @Nullable String logoutPath) {
 
         public Console {
             if (!path.matches("(/[A-Za-z0-9_-][A-Za-z0-9._-]*)+/?"))
@@ -321,6 +327,11 @@ public record TidingsProperties(
                         "is '" + path + "'",
                         "Set it to a path of its own, such as /tidings or /admin/messages.");
             path = path.replaceFirst("/$", "");
+            if (logoutPath != null && !logoutPath.matches("(/[A-Za-z0-9._~-]+)+/?"))
+                throw new InvalidPropertyException(
+                        "tidings.console.logout-path",
+                        "is '" + logoutPath + "'",
+                        "Set it to a path of this application, such as /logout.");
             requireRole("tidings.console.viewer-role", viewerRole);
             requireRole("tidings.console.reader-role", readerRole);
             requireRole("tidings.console.operator-role", operatorRole);

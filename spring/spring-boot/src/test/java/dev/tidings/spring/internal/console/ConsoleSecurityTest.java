@@ -92,6 +92,19 @@ class ConsoleSecurityTest {
     }
 
     @Test
+    void the_probe_needs_no_login_and_opens_no_session() throws Exception {
+        for (var console : List.of(defaults, stateless)) {
+            var answer = new WebUser().get(console.resolve("health"));
+
+            assertThat(answer.statusCode()).isEqualTo(200);
+            assertThat(answer.body()).isEqualTo("{\"status\":\"UP\"}");
+            assertThat(answer.headers().allValues("Set-Cookie")).isEmpty();
+            assertThat(new WebUser().get(console.resolve("health/more")).statusCode())
+                    .isIn(302, 401);
+        }
+    }
+
+    @Test
     void a_form_passes_the_csrf_filter_with_all_its_letters() throws Exception {
         var operator = new WebUser();
         var login = operator.form(defaults.resolve("../login"), "/login");

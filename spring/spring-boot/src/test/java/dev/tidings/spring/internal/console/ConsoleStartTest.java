@@ -1,9 +1,15 @@
 package dev.tidings.spring.internal.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tidings.Tidings;
 import dev.tidings.console.Console;
+import dev.tidings.console.web.Request;
+import dev.tidings.console.web.Role;
+import dev.tidings.console.web.User;
 import dev.tidings.deadletter.ReplayPace;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.operations.Service;
@@ -14,6 +20,9 @@ import dev.tidings.spi.Broker;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Harbour;
 import dev.tidings.spring.TidingsAutoConfiguration;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -24,6 +33,7 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 class ConsoleStartTest {
@@ -40,6 +50,11 @@ class ConsoleStartTest {
             .withConfiguration(AutoConfigurations.of(TidingsAutoConfiguration.class))
             .withPropertyValues("spring.application.name=harbour")
             .withBean("broker", Broker.class, harbour.broker()::connect);
+
+    private final WebApplicationContextRunner onlyTheConsole = new WebApplicationContextRunner()
+            .withConfiguration(
+                    AutoConfigurations.of(TidingsAutoConfiguration.class, AllServicesAutoConfiguration.class))
+            .withPropertyValues(ON, "tidings.enabled=false", "tidings.console.all-services=true");
 
     @Test
     void the_dependency_alone_serves_nothing() {
@@ -67,12 +82,55 @@ class ConsoleStartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"path=/", "path=tidings", "path=/a/../b", "path=/tidings/*", "operator-role="})
+    @ValueSource(
+            strings = {
+                "path=/",
+                "path=tidings",
+                "path=/a/../b",
+                "path=/tidings/*",
+                "operator-role=",
+                "logout-path=//elsewhere"
+            })
     void a_wrong_value_is_named(String property) {
         web.withPropertyValues(ON, "tidings.console." + property)
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasStackTraceContaining("tidings.console." + property.split("=", 2)[0] + " is"));
+    }
+
+    @Test
+    void an_application_without_tidings_shows_all_services_of_the_named_databases() {
+        for (var schema : List.of("tidings", "neighbour"))
+            PostgresStore.of(database.another(), schema).migrate();
+        var login = (DriverManagerDataSource) database.another();
+
+        onlyTheConsole
+                .withPropertyValues(
+                        "TIDINGS_DATABASE_URL=" + database.url(),
+                        "tidings.database.user=" + login.getUsername(),
+                        "tidings.database.password=" + login.getPassword())
+                .run(context -> {
+                    assertThat(context).doesNotHaveBean(Tidings.class);
+                    var console = requireNonNull(
+                            context.getBean(ConsoleLifecycle.class).console());
+                    var viewer = new User("ada", Role.VIEWER, "secret");
+                    var page = console.answer(new Request(
+                            "GET", "failed", "", Map.of(), InputStream.nullInputStream(), viewer, Map.of()));
+                    assertThat(new String(page.body(), UTF_8)).contains("neighbour");
+                });
+    }
+
+    @Test
+    void all_services_need_a_database_whose_address_can_be_read() {
+        onlyTheConsole.run(
+                context -> assertThat(context).getFailure().hasStackTraceContaining("Set TIDINGS_DATABASE_URL"));
+        onlyTheConsole
+                .withPropertyValues(
+                        "TIDINGS_DATABASE_URL=" + database.url(), "TIDINGS_DATABASE_URL_2=postgres://a:hush@b/c")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("TIDINGS_DATABASE_URL_2 contains a user")
+                        .hasMessageNotContaining("hush"));
     }
 
     @Test
