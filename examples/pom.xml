@@ -98,6 +98,22 @@
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-security-oauth2-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-security-oauth2-authorization-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+    </dependency>
     <!-- The compiler looks for the annotations of PostgreSQL's driver. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
@@ -125,6 +141,12 @@
         <module>modules</module>
         <module>saga</module>
         <module>event-store</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>chromium</id>
+      <modules>
+        <module>console</module>
       </modules>
     </profile>
     <profile>

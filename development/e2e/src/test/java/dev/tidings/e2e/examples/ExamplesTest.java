@@ -23,6 +23,7 @@ class ExamplesTest {
 
     private static final Path EXAMPLES = Checkout.ROOT.resolve("examples");
     private static final Path SPRING = EXAMPLES.resolve("spring-jpa");
+    static final Path CONSOLE = EXAMPLES.resolve("console");
     private static final Path WORK = Path.of("target", "examples").toAbsolutePath();
 
     /** None of these JVMs lives long enough for the second compiler to pay. */
@@ -46,6 +47,7 @@ class ExamplesTest {
         var others = new ArrayList<>(mavenProjects());
         others.remove(SPRING);
         others.remove(EXAMPLES.resolve("beside-nodejs"));
+        others.remove(CONSOLE);
         test(others, "--projects=!" + SPRING.getFileName());
     }
 
