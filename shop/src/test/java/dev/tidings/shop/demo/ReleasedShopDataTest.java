@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.Checkout;
+import dev.tidings.fixtures.FrozenRelease;
 import dev.tidings.postgres.PostgresStore;
 import dev.tidings.saga.SagaRequest;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,15 +43,15 @@ class ReleasedShopDataTest {
 
     @Test
     void the_shop_opens_the_newest_data(@TempDir Path directory) throws Exception {
-        the_shop_shows_the_data_of_a_release_and_ends_its_orders("18ddc02a", directory);
+        the_shop_shows_the_data_of_a_release_and_ends_its_orders(FrozenRelease.newest(), directory);
     }
 
     @ParameterizedTest
     @Tag("release-versions")
-    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e", "6f414867"})
-    void the_shop_shows_the_data_of_a_release_and_ends_its_orders(String release, @TempDir Path directory)
+    @MethodSource("dev.tidings.fixtures.FrozenRelease#older")
+    void the_shop_shows_the_data_of_a_release_and_ends_its_orders(FrozenRelease release, @TempDir Path directory)
             throws Exception {
-        var files = Checkout.file("compatibility", release);
+        var files = Checkout.file("compatibility", release.commit());
         var orders = JsonMapper.shared().readTree(files.resolve("shop-orders.json"));
         var settings = World.settings(directory);
         restore(files.resolve("shop.sql.gz"), settings);

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.embedded.EmbeddedDatabase;
 import dev.tidings.fixtures.Checkout;
+import dev.tidings.fixtures.FrozenRelease;
 import dev.tidings.fixtures.SharedPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 
@@ -20,6 +22,15 @@ final class Dumps implements AutoCloseable {
     static final String FORMAT_3 = "afad1c8e";
     static final String FORMAT_4 = "6f414867";
     static final String FORMAT_5 = "18ddc02a";
+
+    static final String NEWEST = FrozenRelease.newest().commit();
+
+    static final List<String> OLDER =
+            FrozenRelease.older().stream().map(FrozenRelease::commit).toList();
+
+    /** The older releases whose dumps have all that the writers write today. */
+    static final List<String> OLDER_FROM_FORMAT_5 =
+            OLDER.stream().dropWhile(release -> !release.equals(FORMAT_5)).toList();
 
     private final EmbeddedDatabase server;
 

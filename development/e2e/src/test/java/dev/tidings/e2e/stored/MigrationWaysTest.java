@@ -4,7 +4,6 @@ import static dev.tidings.e2e.stored.Dumps.FORMAT_1;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_2;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_3;
 import static dev.tidings.e2e.stored.Dumps.FORMAT_4;
-import static dev.tidings.e2e.stored.Dumps.FORMAT_5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +61,7 @@ class MigrationWaysTest {
     @ParameterizedTest
     @EnumSource
     void upgraded_tables_equal_new_ones_and_each_other_way_accepts_them(Way first) throws Exception {
-        assertUpgrades(List.of(FORMAT_1, FORMAT_2, FORMAT_4, FORMAT_5), first);
+        assertUpgrades(List.of(FORMAT_1, FORMAT_2, FORMAT_4, Dumps.NEWEST), first);
     }
 
     @ParameterizedTest
@@ -70,6 +69,7 @@ class MigrationWaysTest {
     @Tag("release-versions")
     void so_do_the_tables_of_the_releases_between(Way first) throws Exception {
         assertUpgrades(List.of(FORMAT_3), first);
+        assertUpgrades(Dumps.OLDER_FROM_FORMAT_5, first);
     }
 
     private static void assertUpgrades(List<String> releases, Way first) throws Exception {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,6 +65,8 @@ class ReleasedDataTest {
             "cancelled: reserved released",
             "unwanted: reserved released");
 
+    private static final String FROM_FORMAT_5 = "dev.tidings.e2e.stored.Dumps#OLDER_FROM_FORMAT_5";
+
     @AutoClose
     private static Dumps dumps;
 
@@ -78,8 +81,7 @@ class ReleasedDataTest {
     }
 
     static Stream<Arguments> upgrades() {
-        return Stream.of(FORMAT_1, FORMAT_2, FORMAT_3, FORMAT_4)
-                .flatMap(release -> Stream.of(Way.values()).map(way -> Arguments.of(release, way)));
+        return Dumps.OLDER.stream().flatMap(release -> Stream.of(Way.values()).map(way -> Arguments.of(release, way)));
     }
 
     @ParameterizedTest
@@ -92,7 +94,11 @@ class ReleasedDataTest {
     static Stream<Arguments> theOldestAndTheNewestReleases() {
         return Stream.concat(
                 Stream.of(FORMAT_1, FORMAT_4).map(release -> Arguments.of(release, Way.MIGRATE)),
-                Stream.of(Way.values()).map(way -> Arguments.of(FORMAT_5, way)));
+                Stream.of(Way.values()).map(way -> Arguments.of(Dumps.NEWEST, way)));
+    }
+
+    static Stream<String> theNewest() {
+        return Stream.of(Dumps.NEWEST);
     }
 
     @ParameterizedTest
@@ -119,7 +125,8 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_5})
+    @ValueSource(strings = FORMAT_2)
+    @MethodSource("theNewest")
     void streams_and_projections_continue(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
 
@@ -136,7 +143,8 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_5})
+    @ValueSource(strings = FORMAT_2)
+    @MethodSource("theNewest")
     void tags_snapshots_and_personal_data_read_back(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
 
@@ -157,7 +165,9 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4, FORMAT_5})
+    @ValueSource(strings = {FORMAT_2, FORMAT_3, FORMAT_4})
+    @FieldSource(FROM_FORMAT_5)
+    @MethodSource("theNewest")
     void contract_files_still_describe_their_records(String release) {
         var contracts = ContractFolder.at(Dumps.file(release, "contracts"));
 
@@ -167,7 +177,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = FORMAT_5)
+    @MethodSource("theNewest")
     void waiting_sagas_continue_at_their_event_or_their_time(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
         var sagas = "select key || ' ' || status from tidings.saga where name = 'customs'";
@@ -191,7 +201,8 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORMAT_3, FORMAT_5})
+    @ValueSource(strings = FORMAT_3)
+    @MethodSource("theNewest")
     void a_bulk_job_missed_ticks_and_messages_with_a_context_continue(String release) throws Exception {
         var sql = upgraded(release, Way.MIGRATE);
         // The dump grows older than the retention of these rows.
@@ -222,7 +233,8 @@ class ReleasedDataTest {
         pool.setJdbcUrl(dumps.jdbcUrl());
 
         assertThat(new StableWork(new Sql(pool)).run())
-                .containsExactlyElementsOf(Files.readAllLines(Dumps.file(FORMAT_5, StableWork.FILE)));
+                .containsAll(Files.readAllLines(Dumps.file(FORMAT_5, StableWork.FILE)))
+                .containsExactlyElementsOf(Files.readAllLines(Dumps.file(Dumps.NEWEST, StableWork.FILE)));
     }
 
     @Nested
@@ -231,24 +243,30 @@ class ReleasedDataTest {
 
         @ParameterizedTest
         @ValueSource(strings = {FORMAT_3, FORMAT_4})
+        @FieldSource(FROM_FORMAT_5)
         void continue_their_streams_and_projections(String release) throws Exception {
             streams_and_projections_continue(release);
         }
 
         @ParameterizedTest
         @ValueSource(strings = {FORMAT_3, FORMAT_4})
+        @FieldSource(FROM_FORMAT_5)
         void keep_their_tags_snapshots_and_personal_data(String release) throws Exception {
             tags_snapshots_and_personal_data_read_back(release);
         }
 
-        @Test
-        void continue_their_waiting_sagas() throws Exception {
-            waiting_sagas_continue_at_their_event_or_their_time(FORMAT_4);
+        @ParameterizedTest
+        @ValueSource(strings = FORMAT_4)
+        @FieldSource(FROM_FORMAT_5)
+        void continue_their_waiting_sagas(String release) throws Exception {
+            waiting_sagas_continue_at_their_event_or_their_time(release);
         }
 
-        @Test
-        void continue_their_bulk_job_and_ticks() throws Exception {
-            a_bulk_job_missed_ticks_and_messages_with_a_context_continue(FORMAT_4);
+        @ParameterizedTest
+        @ValueSource(strings = FORMAT_4)
+        @FieldSource(FROM_FORMAT_5)
+        void continue_their_bulk_job_and_ticks(String release) throws Exception {
+            a_bulk_job_missed_ticks_and_messages_with_a_context_continue(release);
         }
     }
 

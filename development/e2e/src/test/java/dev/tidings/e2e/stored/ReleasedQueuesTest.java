@@ -1,7 +1,6 @@
 package dev.tidings.e2e.stored;
 
 import static dev.tidings.e2e.stored.Dumps.FORMAT_4;
-import static dev.tidings.e2e.stored.Dumps.FORMAT_5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,7 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The current version empties the queues of a release's service that has died. {@link QueueWriter} fills them. */
 @Tag("faults")
@@ -70,18 +71,18 @@ class ReleasedQueuesTest {
 
     @Test
     void messages_that_wait_in_postgresql_take_effect_once_and_in_order(@TempDir Path directory) throws Exception {
-        assertContinuesWithItsArchiveAndItsMove(FORMAT_5, Transport.POSTGRES, directory);
+        assertContinuesWithItsArchiveAndItsMove(Dumps.NEWEST, Transport.POSTGRES, directory);
     }
 
     @Test
     @Tag("rabbitmq")
     void messages_that_wait_in_rabbitmq_take_effect_once_and_in_order(@TempDir Path directory) throws Exception {
-        assertContinuesWithItsArchiveAndItsMove(FORMAT_5, Transport.RABBITMQ, directory);
+        assertContinuesWithItsArchiveAndItsMove(Dumps.NEWEST, Transport.RABBITMQ, directory);
     }
 
     @Test
     void messages_that_wait_in_kafka_take_effect_once_and_in_order(@TempDir Path directory) throws Exception {
-        assertContinuesWithItsArchiveAndItsMove(FORMAT_5, Transport.KAFKA, directory);
+        assertContinuesWithItsArchiveAndItsMove(Dumps.NEWEST, Transport.KAFKA, directory);
     }
 
     @ParameterizedTest
@@ -94,6 +95,20 @@ class ReleasedQueuesTest {
             publishByTheReleasesBindings(Yard.on(pool, transport.connect(server.address(), pool)));
             handleAll(Yard.on(pool, transport.connect(server.address(), pool)), EACH_ONCE);
         }
+    }
+
+    static Stream<Arguments> olderArchives() {
+        return Dumps.OLDER_FROM_FORMAT_5.stream()
+                .flatMap(release -> Stream.of(Transport.values()).map(transport -> Arguments.of(release, transport)));
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("olderArchives")
+    @Tag("rabbitmq")
+    @Tag("release-versions")
+    void so_do_the_messages_of_later_releases(String release, Transport transport, @TempDir Path directory)
+            throws Exception {
+        assertContinuesWithItsArchiveAndItsMove(release, transport, directory);
     }
 
     private void assertContinuesWithItsArchiveAndItsMove(String release, Transport transport, Path directory)

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -79,6 +80,13 @@ class RehearsalTest {
     @Tag("release-versions")
     void an_upgrade_may_skip_three_releases() throws Exception {
         upgradeAndRollBack(Release.SECOND);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("dev.tidings.e2e.upgrade.Release#afterTheFourth")
+    @Tag("release-versions")
+    void an_upgrade_may_begin_at_each_later_release(Release release) throws Exception {
+        upgradeAndRollBack(release);
     }
 
     private static void upgradeAndRollBack(Release release) throws Exception {

@@ -3,6 +3,7 @@ package dev.tidings.e2e.upgrade;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.tidings.fixtures.Checkout;
+import dev.tidings.fixtures.FrozenRelease;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
@@ -45,10 +46,20 @@ record Release(String name, String commit, List<String> modules) {
             new Release("preview-4", "6f414867", List.of("core", "json", "rabbitmq", "postgres", "kafka"));
 
     /** The newest release. It runs on the same tables too. */
-    static final Release PREVIOUS = new Release(
-            "preview-5",
-            "18ddc02a",
-            List.of("library/core", "adapters/json", "adapters/rabbitmq", "adapters/postgres", "adapters/kafka"));
+    static final Release PREVIOUS = of(FrozenRelease.newest());
+
+    /** Returns the releases after the fourth and before the newest. */
+    static List<Release> afterTheFourth() {
+        return FrozenRelease.older().stream().skip(4).map(Release::of).toList();
+    }
+
+    /** From preview 5 on, the modules are in these folders. */
+    private static Release of(FrozenRelease frozen) {
+        return new Release(
+                frozen.name().replaceAll("[^a-z0-9]", "-"),
+                frozen.commit(),
+                List.of("library/core", "adapters/json", "adapters/rabbitmq", "adapters/postgres", "adapters/kafka"));
+    }
 
     /** Builds the release unless it is built. Without its commit, skips the test or, if releases are required, fails. */
     void build() throws IOException, InterruptedException {

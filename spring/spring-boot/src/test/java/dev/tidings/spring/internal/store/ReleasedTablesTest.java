@@ -3,6 +3,7 @@ package dev.tidings.spring.internal.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tidings.fixtures.Checkout;
+import dev.tidings.fixtures.FrozenRelease;
 import dev.tidings.postgres.Migrations;
 import dev.tidings.spring.Database;
 import dev.tidings.spring.Harbour;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The start on the tables that Flyway created for a release. */
@@ -29,9 +30,9 @@ class ReleasedTablesTest {
     final Harbour harbour = new Harbour();
 
     @ParameterizedTest
-    @ValueSource(strings = {"5072611", "9e1fd961", "afad1c8e", "6f414867", "18ddc02a"})
-    void startup_upgrades_the_tables_of_a_release(String release) throws IOException {
-        restore(release);
+    @MethodSource("dev.tidings.fixtures.FrozenRelease#all")
+    void startup_upgrades_the_tables_of_a_release(FrozenRelease release) throws IOException {
+        restore(release.commit());
 
         assertStartsWithAllSagas();
     }
