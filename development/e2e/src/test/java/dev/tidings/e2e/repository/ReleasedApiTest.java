@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares the Java API with that of each release in {@code compatibility/}. It does not read {@code api.txt}. */
 class ReleasedApiTest {
 
-    /** A release freezes this directory: see RELEASING.md. */
+    /** {@code scripts/freeze-release} copies this directory. */
     private static final Path CURRENT = Path.of("target", "java-api");
 
     @BeforeAll

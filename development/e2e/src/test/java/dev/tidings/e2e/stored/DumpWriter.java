@@ -29,9 +29,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 
-/** Fills an empty database with work that waits in each place. {@code compatibility/README.md} says how to run it. */
+/** Fills an empty database with work that waits in each place. {@code scripts/freeze-release} runs it. */
 final class DumpWriter {
 
     private final Sql sql;
@@ -46,6 +47,7 @@ final class DumpWriter {
 
     /** @param arguments the JDBC URL, and the folder for contract files */
     public static void main(String[] arguments) throws Exception {
+        Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
         var writer = new DumpWriter(Sql.at(arguments[0]));
         writer.createTables();
         writer.writeEvents(Path.of(arguments[1]));

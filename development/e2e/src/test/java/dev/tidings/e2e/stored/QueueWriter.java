@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Leaves messages waiting on one transport. {@code compatibility/README.md} says how to run it. */
+/** Leaves messages waiting on one transport. {@code scripts/freeze-release} runs it. */
 final class QueueWriter {
 
     private QueueWriter() {}

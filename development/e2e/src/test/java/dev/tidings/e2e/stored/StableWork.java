@@ -25,8 +25,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
 
-/** Each kind of work that has stable ids, with fixed causes. {@code compatibility/README.md} says how to run it. */
+/** Each kind of work that has stable ids, with fixed causes. {@code scripts/freeze-release} runs it. */
 final class StableWork {
 
     static final String FILE = "stable-ids.txt";
@@ -59,6 +60,7 @@ final class StableWork {
 
     /** @param arguments the JDBC URL of an empty database, and the release's commit */
     public static void main(String[] arguments) throws Exception {
+        Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
         Files.write(Dumps.file(arguments[1], FILE), new StableWork(Sql.at(arguments[0])).run());
     }
 
