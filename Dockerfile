@@ -24,7 +24,11 @@ ENV SERVER_ADDRESS=0.0.0.0
 ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "-cp", "/opt/shop/*", "dev.tidings.shop.Launcher", "run"]
 CMD ["--help"]
 
+# The workflow "Release" replaces this stage by the released archive: --build-context tool-files=DIRECTORY.
+FROM scratch AS tool-files
+COPY --from=build /source/image/tool /
+
 FROM runtime AS tool
-COPY --from=build /source/image/tool /opt/tidings
+COPY --from=tool-files / /opt/tidings
 ENTRYPOINT ["/opt/tidings/bin/tidings"]
 CMD ["--help"]
