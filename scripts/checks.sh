@@ -6,6 +6,7 @@ help_check() {
 Usage: ./tidings check [maven options]
 
 Checks all code, tests and examples too: ShellCheck, Spotless, the compiler's warnings, Error Prone and NullAway.
+With actionlint on the PATH, or micromamba to install it, it also checks the workflows.
 It compiles from scratch into target/check of each module, so no earlier build can hide a file from it.
 
   -pl core -am   check only this module and its dependencies
@@ -29,6 +30,12 @@ run_checks() {
     else
         [ -z "${CI:-}" ] || fail "ShellCheck is missing: put shellcheck on the PATH."
         left_out=$'Left out: the shell scripts. To check them, put shellcheck on the PATH.\n'
+    fi
+    # Debian has no package of actionlint, so a machine without it does not fail.
+    if provide_actionlint; then
+        (cd "$ROOT" && actionlint .github/workflows/*.yml) || fail "actionlint has found the problems above."
+    else
+        left_out+=$'Left out: the workflows. To check them, put actionlint or micromamba on the PATH.\n'
     fi
     rm -rf "$ROOT"/{*,*/*}/target/check "$log"
     progress "checking on JDK $JAVA_MAJOR. Full log: $log"

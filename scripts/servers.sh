@@ -95,18 +95,24 @@ provide_nodejs() {
     { command -v node && command -v npm; } >/dev/null || install_packages nodejs npm
 }
 
-# Debian's Gradle is too old for the Kotlin example, so this takes conda-forge's. It runs on the JDK of the tests.
-provide_gradle() {
-    local version=9.3.1 prefix
-    prefix=$STATE/gradle-$version
-    if gradle --version 2>/dev/null | grep -E '^Gradle (9|[1-9][0-9])\.' >/dev/null; then return 0; fi
+# Installs a program from conda-forge into .tidings, and puts it on the PATH. Arguments: its name, package and version.
+install_from_conda_forge() {
+    local prefix=$STATE/$2-$3
     if [ ! -e "$prefix/installed" ]; then
         command -v micromamba >/dev/null || return
-        echo "installing Gradle $version from conda-forge …" >&2
+        echo "installing $1 $3 from conda-forge …" >&2
         rm -rf "$prefix"
         micromamba create --quiet --yes --no-deps --prefix "$prefix" --override-channels --channel conda-forge \
-            "gradle=$version" >&2 || return
+            "$2=$3" >&2 || return
         : >"$prefix/installed"
     fi
     export PATH=$prefix/bin:$PATH
 }
+
+# Debian's Gradle is too old for the Kotlin example, so this takes conda-forge's. It runs on the JDK of the tests.
+provide_gradle() {
+    gradle --version 2>/dev/null | grep -E '^Gradle (9|[1-9][0-9])\.' >/dev/null ||
+        install_from_conda_forge Gradle gradle 9.3.1
+}
+
+provide_actionlint() { command -v actionlint >/dev/null || install_from_conda_forge actionlint actionlint 1.7.12; }

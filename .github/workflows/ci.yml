@@ -36,7 +36,7 @@ jobs:
       - name: Install git and Maven
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git maven procps
+          apt-get install -y --no-install-recommends ca-certificates curl git gnupg maven procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -47,12 +47,36 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # In a container, the cache of setup-java looks in HOME, which is not the home of Maven's user.
+      - uses: actions/cache@v5
+        with:
+          path: |
+            /root/.m2/repository/*/*
+            !/root/.m2/repository/dev/tidings
+          key: maven-${{ matrix.command }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ matrix.command }}-
+      # For actionlint.
+      - if: matrix.command == './tidings check'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       # For the Kotlin example.
       - if: contains(matrix.command, '--release')
         uses: gradle/actions/setup-gradle@v4
         with:
           gradle-version: 9.3.1
       - run: ${{ matrix.command }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports-${{ strategy.job-index }}-${{ github.run_attempt }}
+          path: |
+            .tidings/*.log
+            **/target/surefire-reports
+            **/target/failsafe-reports
+            development/e2e/target/**/*.log
+          include-hidden-files: true
+          retention-days: 14
 
   containers:
     runs-on: ubuntu-24.04

@@ -23,6 +23,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+          cache: maven
       - uses: actions/setup-node@v5
         with:
           node-version: 22
