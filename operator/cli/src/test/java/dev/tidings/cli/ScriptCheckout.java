@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class ScriptCheckout {
 
     private static final String PROGRAMS =
-            "awk bash cat cp dirname find grep head mkdir mkfifo mktemp readlink rm sed tail tee";
+            "awk bash cat chmod cp dirname env find grep gzip head mkdir mkfifo mktemp mv readlink rm sed tail tar tee";
 
     final Path machine;
     final Path root;
@@ -35,9 +35,13 @@ final class ScriptCheckout {
         machine = directory.toRealPath().resolve("a machine");
         root = machine.resolve("checkout");
         caller = Files.createDirectories(machine.resolve("caller"));
-        for (var name :
-                List.of("tidings", "scripts/tools.sh", "scripts/tests.sh", "scripts/checks.sh", "scripts/site.sh"))
-            write("checkout/" + name, Files.readString(Checkout.file(name)));
+        for (var name : List.of(
+                "tidings",
+                "scripts/tools.sh",
+                "scripts/tests.sh",
+                "scripts/checks.sh",
+                "scripts/site.sh",
+                "scripts/install.sh")) write("checkout/" + name, Files.readString(Checkout.file(name)));
         var servers = Files.readString(Checkout.file("scripts/servers.sh"));
         write("checkout/scripts/servers.sh", servers.replace("/usr/", "\"$HOME\"/usr/"));
         for (var name : List.of("pom.xml", ".mvn/maven.config", "operator/cli/pom.xml", "operator/cli/src/Source.java"))
@@ -68,6 +72,7 @@ final class ScriptCheckout {
                 .collect(joining(" "));
         var manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Main-Class", Launcher.class.getName());
         manifest.getMainAttributes().putValue("Class-Path", classPath);
         new JarOutputStream(Files.newOutputStream(root.resolve("operator/cli/target/tidings-cli-1.jar")), manifest)
                 .close();
