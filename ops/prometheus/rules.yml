@@ -10,14 +10,14 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: the oldest message in {{ $labels.place }} {{ $labels.messaging_destination_name }} has waited {{ $value | humanizeDuration }}"
-          action: "Run ./tidings doctor. Is a handler slow or stopped, is the broker down, or does it refuse something?"
+          action: "Run tidings doctor. Is a handler slow or stopped, is the broker down, or does it refuse something?"
       - alert: TidingsOverAgeBudget
         expr: max by (job, messaging_destination_name) (tidings_oldest_age_seconds{place=~"queue|retries|blocked"}) > on (job, messaging_destination_name) max by (job, messaging_destination_name) (tidings_age_budget_seconds)
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: the oldest message of {{ $labels.messaging_destination_name }} has waited {{ $value | humanizeDuration }}, longer than its age budget"
-          action: "Run ./tidings doctor. Is a handler slow or failing, or does a message wait behind a failed one?"
+          action: "Run tidings doctor. Is a handler slow or failing, or does a message wait behind a failed one?"
       - alert: TidingsDeadLetters
         # The first gauge counts the newest dead letters, with their reasons. The second one counts the oldest.
         expr: max by (job, messaging_destination_name, reason) (tidings_trouble{code=~"dead-letters|broker-dead-letters"}) or on (job, messaging_destination_name) max by (job, messaging_destination_name) (tidings_pending{place="dead-letters"}) > 0
@@ -25,19 +25,19 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} dead letters wait in {{ $labels.messaging_destination_name }}{{ with $labels.reason }} ({{ . }}){{ end }}"
-          action: "Run ./tidings dlq list. Replay them when the cause is fixed."
+          action: "Run tidings dlq list. Replay them when the cause is fixed."
       - alert: TidingsSubjectsBlocked
         expr: max by (job, messaging_destination_name) (tidings_oldest_age_seconds{place="blocked"}) > 600
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: messages of {{ $labels.messaging_destination_name }} wait behind a failed one of their subject"
-          action: "Run ./tidings dlq list --queue {{ $labels.messaging_destination_name }}. Replay or discard the first."
+          action: "Run tidings dlq list --queue {{ $labels.messaging_destination_name }}. Replay or discard the first."
       - alert: TidingsSagaStuck
         expr: max by (job, messaging_destination_name) (tidings_pending{place="stuck-sagas"}) > 0
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} are stuck, with steps that are not undone"
-          action: "Run ./tidings saga list --status stuck. Fix the cause, then resume or skip the step."
+          action: "Run tidings saga list --status stuck. Fix the cause, then resume or skip the step."
       - alert: TidingsCircuitBreakerOpen
         # A breaker that is open turns half-open for each probe.
         expr: max by (job, messaging_destination_name) (tidings_circuitbreaker_state{state!="closed"}) == 1
@@ -59,63 +59,63 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is not connected to the broker"
-          action: "Run ./tidings doctor. Published messages wait in the outbox meanwhile."
+          action: "Run tidings doctor. Published messages wait in the outbox meanwhile."
       - alert: TidingsSubscriptionAbsent
         expr: max by (job, messaging_destination_name) (max_over_time(tidings_subscription_expected[1d])) unless max by (job, messaging_destination_name) (tidings_subscription_expected) or max by (job, messaging_destination_name) (tidings_trouble{code="queue-unconsumed"})
         for: 5m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: nobody consumes {{ $labels.messaging_destination_name }} any more"
-          action: "Start an instance, or read the log of one that runs. If the subscription was removed on purpose, run ./tidings queues remove and silence this alert for a day."
+          action: "Start an instance, or read the log of one that runs. If the subscription was removed on purpose, run tidings queues remove and silence this alert for a day."
       - alert: TidingsMessagesHeld
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="rows-held"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: the broker refuses {{ $value }} messages {{ $labels.messaging_destination_name }}, or they have no queue"
-          action: "Run ./tidings doctor. It says why. The messages leave when the cause is gone."
+          action: "Run tidings doctor. It says why. The messages leave when the cause is gone."
       - alert: TidingsMessagesGivenUp
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="rows-given-up"})
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: the relay has given up {{ $value }} replies {{ $labels.messaging_destination_name }}"
-          action: "Run ./tidings doctor. Send them again, or delete them."
+          action: "Run tidings doctor. Send them again, or delete them."
       - alert: TidingsRetriesStuck
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="retries-stuck"})
         for: 5m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} retries of {{ $labels.messaging_destination_name }} are overdue"
-          action: "Run ./tidings doctor. Is the queue paused, its circuit breaker open, or its consumer gone?"
+          action: "Run tidings doctor. Is the queue paused, its circuit breaker open, or its consumer gone?"
       - alert: TidingsSagaFailing
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="sagas-failing"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} fail again and again"
-          action: "Run ./tidings doctor. It shows the latest error."
+          action: "Run tidings doctor. It shows the latest error."
       - alert: TidingsSagaVersionMissing
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="saga-version-missing"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} need a version that no instance has"
-          action: "Run ./tidings doctor. It names the version. Deploy it again, and keep the saga's queues."
+          action: "Run tidings doctor. It names the version. Deploy it again, and keep the saga's queues."
       - alert: TidingsSagaWaitOverdue
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="waits-overdue"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} sagas {{ $labels.messaging_destination_name }} still wait although their time is up"
-          action: "Run ./tidings doctor. Is a queue of the saga paused or slow, or does it have dead letters?"
+          action: "Run tidings doctor. Is a queue of the saga paused or slow, or does it have dead letters?"
       - alert: TidingsTickFails
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="tick-fails"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: recurring message {{ $labels.messaging_destination_name }} is not published"
-          action: "Run ./tidings doctor. Remove the cause, and restart before the next tick is due."
+          action: "Run tidings doctor. Remove the cause, and restart before the next tick is due."
       - alert: TidingsTickOverdue
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="tick-overdue"})
         for: 5m
@@ -129,112 +129,112 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} is still paused"
-          action: "Run ./tidings subscriptions list. Resume the queue when the reason is gone."
+          action: "Run tidings subscriptions list. Resume the queue when the reason is gone."
       - alert: TidingsQueueMoving
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="queue-moving"})
         for: 15m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} still waits for its move"
-          action: "Run ./tidings doctor. Finish or undo the deployment."
+          action: "Run tidings doctor. Finish or undo the deployment."
       - alert: TidingsLeftOver
         expr: max by (job, messaging_destination_name) (tidings_trouble{code=~"queue-renamed|queue-left|binding-left"})
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} has leftovers of an earlier version"
-          action: "Run ./tidings doctor, and ./tidings queues list."
+          action: "Run tidings doctor, and tidings queues list."
       - alert: TidingsProjectionParked
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="projection-parked"})
         for: 2m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: projection {{ $labels.messaging_destination_name }} has parked {{ $value }} streams"
-          action: "Run ./tidings events projections. Fix the handler, then retry the streams."
+          action: "Run tidings events projections. Fix the handler, then retry the streams."
       - alert: TidingsProjectionStopped
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="projection-stopped"})
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: nobody runs projection {{ $labels.messaging_destination_name }}"
-          action: "Start an instance that has it, or run ./tidings events retire {{ $labels.messaging_destination_name }}."
+          action: "Start an instance that has it, or run tidings events retire {{ $labels.messaging_destination_name }}."
       - alert: TidingsAppendOpen
         expr: max by (job) (tidings_trouble{code="append-open"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: an open transaction holds events back from all projections"
-          action: "Run ./tidings doctor. It names the process of the transaction."
+          action: "Run tidings doctor. It names the process of the transaction."
       - alert: TidingsSnapshotOld
         expr: max by (job) (tidings_trouble{code="snapshot-old"})
         for: 10m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: an old snapshot lets the tables of the queues grow"
-          action: "Run ./tidings doctor. It names the session, the replication slot or the prepared transaction."
+          action: "Run tidings doctor. It names the session, the replication slot or the prepared transaction."
       - alert: TidingsReplicasFew
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="replicas-few"})
         for: 15m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: topic {{ $labels.messaging_destination_name }} has too few replicas"
-          action: "Run ./tidings doctor. Is a node of Kafka down, or does the topic have unsafe settings?"
+          action: "Run tidings doctor. Is a node of Kafka down, or does the topic have unsafe settings?"
       - alert: TidingsPartitionsChanged
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="partitions-changed"})
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: topic {{ $labels.messaging_destination_name }} has partitions that Tidings does not use"
-          action: "Stop its publishers, wait until all records are read, and run ./tidings kafka accept-partitions {{ $labels.messaging_destination_name }}."
+          action: "Stop its publishers, wait until all records are read, and run tidings kafka accept-partitions {{ $labels.messaging_destination_name }}."
       - alert: TidingsTopicCompacted
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="topic-compacted"})
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} reads a compacted topic, so it can miss events"
-          action: "Run ./tidings doctor. Set cleanup.policy=delete, or list the topic in tidings.broker.kafka.compacted-topics."
+          action: "Run tidings doctor. Set cleanup.policy=delete, or list the topic in tidings.broker.kafka.compacted-topics."
       - alert: TidingsRetentionNear
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="retention-near"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: Kafka may soon delete unread records of {{ $labels.messaging_destination_name }}"
-          action: "Run ./tidings doctor. Raise the retention of the topic, then let the subscriber catch up."
+          action: "Run tidings doctor. Raise the retention of the topic, then let the subscriber catch up."
       - alert: TidingsRecordsLost
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="records-lost"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: unread records of {{ $labels.messaging_destination_name }} are lost"
-          action: "Run ./tidings doctor. Repair the subscriber's data, then run ./tidings kafka clear-lost {{ $labels.messaging_destination_name }}."
+          action: "Run tidings doctor. Repair the subscriber's data, then run tidings kafka clear-lost {{ $labels.messaging_destination_name }}."
       - alert: TidingsTopologyLost
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="topology-lost"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: the broker has lost {{ $labels.messaging_destination_name }}"
-          action: "Run ./tidings doctor and ./tidings audit. Repair the subscribers, then run ./tidings queues clear-lost."
+          action: "Run tidings doctor and tidings audit. Repair the subscribers, then run tidings queues clear-lost."
       - alert: TidingsEventsUnrouted
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="events-unrouted"})
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: events of {{ $labels.messaging_destination_name }} reach no queue any more"
-          action: "Run ./tidings unrouted list. Start the subscriber and send the events again, or dismiss the type."
+          action: "Run tidings unrouted list. Start the subscriber and send the events again, or dismiss the type."
       - alert: TidingsQueueShared
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="queue-shared"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: a service with another database takes messages from {{ $labels.messaging_destination_name }}"
-          action: "Run ./tidings doctor. It names the other service, and says how to give one of them its own queue."
+          action: "Run tidings doctor. It names the other service, and says how to give one of them its own queue."
       - alert: TidingsRiskySetup
         expr: max by (job) (tidings_trouble{code="risky-setup"})
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: its setup can lose values or messages, or change their order"
-          action: "Run ./tidings doctor. It names the setting and the remedy."
+          action: "Run tidings doctor. It names the setting and the remedy."
       - alert: TidingsHandlersStuck
         expr: max by (job, instance, messaging_destination_name) (tidings_trouble{code="handlers-stuck"})
         for: 1m
@@ -248,21 +248,21 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: slow handlers of {{ $labels.messaging_destination_name }} keep other queues from the pool"
-          action: "Enlarge the pool, or lower the concurrency of this queue. ./tidings doctor names the queues that wait."
+          action: "Enlarge the pool, or lower the concurrency of this queue. tidings doctor names the queues that wait."
       - alert: TidingsSinkFails
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="sink-fails"})
         for: 5m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.messaging_destination_name }} cannot forward its events"
-          action: "Run ./tidings doctor. It shows the sink's failure, and the age of the backlog. No event is lost meanwhile."
+          action: "Run tidings doctor. It shows the sink's failure, and the age of the backlog. No event is lost meanwhile."
       - alert: TidingsBrokerRefuses
         expr: max by (job, messaging_destination_name) (tidings_trouble{code="broker-refuses"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: the broker refuses {{ $labels.messaging_destination_name }}"
-          action: "Run ./tidings doctor. It shows the answer of the broker, and the remedy."
+          action: "Run tidings doctor. It shows the answer of the broker, and the remedy."
       - alert: TidingsBrokerBlocked
         expr: max by (job) (tidings_trouble{code="broker-blocked"})
         for: 1m

@@ -75,7 +75,7 @@ public interface Subscription {
     /**
      * Binds the queue with these keys or patterns for a type, instead of the type's own routing key. For a type whose
      * messages have {@linkplain PublishOptions#routingKey(String) different keys}. An earlier binding stays until
-     * you remove it with {@code ./tidings queues unbind}.
+     * you remove it with {@code tidings queues unbind}.
      *
      * @param type has a handler here. The keys also select among the subclasses that this handler gets
      * @param keys each must be able to match the type's pattern, as {@code order.eu} matches {@code order.*}

@@ -481,7 +481,7 @@ public final class Tidings implements AutoCloseable {
         }
 
         /**
-         * Sets whether the store keeps a history of each message for a week, for {@code ./tidings explain}. Default
+         * Sets whether the store keeps a history of each message for a week, for {@code tidings explain}. Default
          * false. Costs two rows for each message. Needs a store.
          */
         public Builder recordHistory(boolean recordHistory) {
@@ -490,7 +490,7 @@ public final class Tidings implements AutoCloseable {
         }
 
         /**
-         * Stores every minute which data the subscriptions accept. {@code ./tidings contracts can-publish} then tells
+         * Stores every minute which data the subscriptions accept. {@code tidings contracts can-publish} then tells
          * publishers which subscribers a change breaks. Needs a store.
          *
          * @param contracts {@code new RecordContracts()} of module {@code tidings-contracts}
@@ -548,8 +548,8 @@ public final class Tidings implements AutoCloseable {
         }
 
         /**
-         * Keeps each sent message for this time, and turns stable ids on. {@code ./tidings audit} and
-         * {@code ./tidings repair} need it in publishers and subscribers, from before a loss. Default: off. Needs a store.
+         * Keeps each sent message for this time, and turns stable ids on. {@code tidings audit} and
+         * {@code tidings repair} need it in publishers and subscribers, from before a loss. Default: off. Needs a store.
          *
          * <p>With stable ids, work that runs again after a lost commit publishes, schedules and appends the same ids, and
          * starts the same saga. An id follows from the cause, the type, the subject and the number of earlier such

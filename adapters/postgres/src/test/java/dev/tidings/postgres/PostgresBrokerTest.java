@@ -181,7 +181,7 @@ class PostgresBrokerTest {
                 .build();
 
         assertThatThrownBy(() -> world.start(withoutTables, each -> each.startTimeout(Duration.ofMinutes(2))))
-                .hasMessageContaining("./tidings schema --broker");
+                .hasMessageContaining("tidings schema --broker");
         assertThatThrownBy(() -> client(world.pool(each -> each.setMaximumPoolSize(2))))
                 .hasMessageContaining("at least 3");
     }

@@ -55,7 +55,7 @@ record ExistingParts(Set<String> queues, Set<String> exchanges) {
             if (queues.contains(queue))
                 log.info(
                         "using queue {} as it is; a TTL or a limit can drop its messages: check it with"
-                                + " ./tidings doctor --management",
+                                + " tidings doctor --management",
                         queue);
         for (var binding : topology.bindings())
             if (isLeftToOwner(binding))

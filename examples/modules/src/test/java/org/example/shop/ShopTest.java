@@ -70,7 +70,7 @@ class ShopTest {
             try (var rabbit = RabbitBroker.builder(uri)
                     .confirmTimeout(Duration.ofMinutes(1))
                     .build()) {
-                // ./tidings move-queues makes this call.
+                // tidings move-queues makes this call.
                 assertThat(PostgresBroker.move(connections, PostgresBroker.DEFAULT_SCHEMA, rabbit))
                         .isGreaterThanOrEqualTo(3);
             }

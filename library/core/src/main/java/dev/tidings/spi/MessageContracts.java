@@ -8,7 +8,7 @@ package dev.tidings.spi;
 public interface MessageContracts {
 
     /**
-     * Returns the contract of a type in the text form of {@code ./tidings contracts}.
+     * Returns the contract of a type in the text form of {@code tidings contracts}.
      *
      * @param format the application's format
      */

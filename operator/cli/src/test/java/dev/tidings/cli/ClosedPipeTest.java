@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The reader of the output stops early, as in {@code ./tidings dlq export | head -1}. This must not look like a full
+ * The reader of the output stops early, as in {@code tidings dlq export | head -1}. This must not look like a full
  * disk.
  */
 @ExtendWith(Parts.Extension.class)

@@ -71,7 +71,7 @@ class LeftoverTopicTest {
         assertThat(broker.conditions())
                 .singleElement()
                 .asString()
-                .contains(left.exchange(), "Grant Read", "./tidings queues unbind " + left.queue());
+                .contains(left.exchange(), "Grant Read", "tidings queues unbind " + left.queue());
         assertThat(adminOf(broker).depthOf(left.queue())).isNotNull();
 
         if (grants) kafka.grant(USER, AclOperation.READ, ResourceType.TOPIC, left.exchange());

@@ -110,7 +110,7 @@ class RestoredShopTest {
 
     private static void repair(RestorableShop shop) throws Exception {
         var page = Files.readString(Checkout.file("docs", "operations", "failover.md"));
-        var commands = Pattern.compile("(?m)^ +\\./tidings ([^#\\n]+)")
+        var commands = Pattern.compile("(?m)^ +tidings ([^#\\n]+)")
                 .matcher(page)
                 .results()
                 .map(each -> each.group(1).strip())

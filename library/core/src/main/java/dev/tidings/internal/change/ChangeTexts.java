@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** The refusals and the troubles of a change, each with its remedy. */
 final class ChangeTexts {
-    private static final String TOOL = "./tidings queues ";
+    private static final String TOOL = "tidings queues ";
 
     private ChangeTexts() {}
 

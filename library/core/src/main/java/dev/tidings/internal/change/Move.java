@@ -68,7 +68,7 @@ final class Move {
         for (var queue : needed) {
             if (past.others().stream().anyMatch(other -> other.reads(queue))) return ChangeTexts.otherReader(queue);
             if (past.queues().paused().contains(queue))
-                return queue + " is paused. Run ./tidings subscriptions resume " + queue;
+                return queue + " is paused. Run tidings subscriptions resume " + queue;
         }
         if (past.routes().stream().anyMatch(each -> each.isUsed() && differences.isInherited(each.route())))
             return "an instance of another version does this work too. Finish or undo the deployment";

@@ -94,7 +94,7 @@ public final class RouteKeeper implements Chore {
         if (records == null || environment.nanoTime() - upkeepAt < 0) return false;
         int expired = records.upkeep();
         if (expired > 0) {
-            log.warn("events that reached no queue have expired, count={}; see ./tidings unrouted list", expired);
+            log.warn("events that reached no queue have expired, count={}; see tidings unrouted list", expired);
             return true;
         }
         routes.renew();

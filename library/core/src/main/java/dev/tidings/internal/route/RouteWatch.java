@@ -134,7 +134,7 @@ public final class RouteWatch {
         missed.removeIf(each -> !kept.contains(each.address()));
         if (!missed.isEmpty()) records.keep(missed);
         for (var route : asked)
-            if (kept.contains(route.address)) warn(route, "kept for seven days: see ./tidings unrouted list");
+            if (kept.contains(route.address)) warn(route, "kept for seven days: see tidings unrouted list");
             else if (!route.hasReached()) logFirst(route);
     }
 

@@ -198,7 +198,7 @@ public final class SagaEngine {
                 }
                 throw new ConfigurationException("Saga " + unended.name() + " version " + unended.version() + " has "
                         + unended.count() + " instances that have not ended, and no definition here. Keep the old one"
-                        + " beside the new one until they have ended. To list them: ./tidings saga list --name "
+                        + " beside the new one until they have ended. To list them: tidings saga list --name "
                         + unended.name());
             }
         } catch (SQLException e) {

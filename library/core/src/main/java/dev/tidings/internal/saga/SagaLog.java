@@ -30,7 +30,7 @@ final class SagaLog {
     private static boolean warned(KeptSaga before, SagaInstance<?> after, Object cause) {
         if (after.status() != SagaStatus.STUCK) return false;
         log.warn(
-                "{} {} key={} is STUCK after {}: {}. A person has to resume or skip it: ./tidings saga show {}",
+                "{} {} key={} is STUCK after {}: {}. A person has to resume or skip it: tidings saga show {}",
                 definition(before),
                 after.id(),
                 LogText.of(before.key()),

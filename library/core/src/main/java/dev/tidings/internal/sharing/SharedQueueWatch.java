@@ -78,7 +78,7 @@ public final class SharedQueueWatch implements Chore {
     }
 
     public static String remedy(String queue) {
-        return "Each message reaches only one of them. Stop one service, run ./tidings queues forget " + queue
+        return "Each message reaches only one of them. Stop one service, run tidings queues forget " + queue
                 + " on its database, and start it with a new queue name. Do not use formerly: it would take the other's"
                 + " queue away. The waiting messages stay with the other service. Then repair what each has missed. If"
                 + " sharing is meant, add shared() to the subscription, or set tidings.subscriptions.\"" + queue

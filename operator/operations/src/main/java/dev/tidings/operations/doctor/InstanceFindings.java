@@ -124,9 +124,9 @@ final class InstanceFindings {
         };
     }
 
-    /** Returns a reason that contains the remedy. An instance cannot know how the operator starts the tool. */
+    /** Returns a reason that contains the remedy. */
     private static String withOwnCommand(Trouble trouble) {
-        return trouble.reason().replace("./tidings ", Tool.COMMAND + " ");
+        return Tool.withOwnCommand(trouble.reason());
     }
 
     /** Reports the note of a newer release. */

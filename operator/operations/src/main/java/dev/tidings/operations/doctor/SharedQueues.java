@@ -96,6 +96,6 @@ final class SharedQueues implements Check {
     }
 
     static String remedy(String queue) {
-        return SharedQueueWatch.remedy(queue).replace("./tidings", Tool.COMMAND);
+        return Tool.withOwnCommand(SharedQueueWatch.remedy(queue));
     }
 }

@@ -78,7 +78,7 @@ public final class GroupReader extends QueueReader {
                             aboutLeftovers(),
                             "another version has bound the topics " + topics
                                     + ", which the user may not read; the other topics go on",
-                            "Grant Read on them. If no version handles them any more, run: ./tidings queues unbind "
+                            "Grant Read on them. If no version handles them any more, run: tidings queues unbind "
                                     + queue));
     }
 

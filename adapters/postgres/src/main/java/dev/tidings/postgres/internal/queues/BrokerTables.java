@@ -108,7 +108,7 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
         while (versions.contains((usable + 1) + " true")) usable++;
         if (usable == LATEST) return usable;
         var remedy = isOld(versions)
-                ? "run the output of: ./tidings schema --broker --schema {schema} --after " + (versions.size() + 1)
+                ? "run the output of: tidings schema --broker --schema {schema} --after " + (versions.size() + 1)
                 : "grant this user execute on all functions in schema {schema}";
         var advice = "take a slower way. Before the next start, let the queues' owner " + schema.in(remedy);
         if (usable == 1) log.warn("messages to this instance's own queues {}", advice);
@@ -169,6 +169,6 @@ public record BrokerTables(Database database, Schema schema, boolean migrates) {
 
     private ConfigurationException missing(String how) {
         return new ConfigurationException("The tables of the queues in schema " + schema.name() + " " + how
-                + ". Let an administrator run the output of: ./tidings schema --broker --schema " + schema.name());
+                + ". Let an administrator run the output of: tidings schema --broker --schema " + schema.name());
     }
 }

@@ -62,7 +62,7 @@ public final class TablesCheck {
         var missing = missing(connection);
         if (missing.size() == StoreTables.ALL.size())
             throw new MissingTablesException("There are no tables of Tidings in schema " + schema.name()
-                    + ". Call PostgresStore.migrate(), run the SQL that `./tidings schema --schema " + schema.name()
+                    + ". Call PostgresStore.migrate(), run the SQL that `tidings schema --schema " + schema.name()
                     + "` prints, or configure the schema that has the tables. If you have migrated already,"
                     + " that went to another database or schema.");
         requireUsage(connection);
@@ -72,7 +72,7 @@ public final class TablesCheck {
         if (version < MigrationScripts.LATEST)
             throw new MissingTablesException("Schema " + schema.name() + " has the tables of migration " + version
                     + ", and this version of Tidings needs " + MigrationScripts.LATEST
-                    + ". Run the SQL that `./tidings schema --schema " + schema.name() + " --after " + version
+                    + ". Run the SQL that `tidings schema --schema " + schema.name() + " --after " + version
                     + "` prints.");
         if (!missing.isEmpty())
             throw new MissingTablesException("Schema " + schema.name() + " lacks the tables "

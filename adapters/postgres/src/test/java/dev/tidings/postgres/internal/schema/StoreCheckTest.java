@@ -46,14 +46,14 @@ class StoreCheckTest {
 
         assertThatThrownBy(() -> start(world.store()))
                 .isInstanceOf(MissingTablesException.class)
-                .hasMessageContainingAll("no tables", world.schema(), "./tidings schema --schema " + world.schema());
+                .hasMessageContainingAll("no tables", world.schema(), "tidings schema --schema " + world.schema());
     }
 
     @Test
     void without_the_schema_the_start_says_the_same() {
         assertThatThrownBy(() -> start(PostgresStore.of(world.dataSource(), "nowhere")))
                 .isInstanceOf(MissingTablesException.class)
-                .hasMessageContainingAll("no tables", "./tidings schema --schema nowhere");
+                .hasMessageContainingAll("no tables", "tidings schema --schema nowhere");
     }
 
     @Test
@@ -116,7 +116,7 @@ class StoreCheckTest {
 
         assertThatThrownBy(() -> matrix.check(schedule -> {}))
                 .isInstanceOf(MissingTablesException.class)
-                .hasMessageContaining("./tidings schema --schema " + world.schema());
+                .hasMessageContaining("tidings schema --schema " + world.schema());
     }
 
     @Test

@@ -176,7 +176,7 @@ public final class FailureClassifier {
                 OtherVersionException.UNKNOWN_TYPE,
                 failure.getMessage()
                         + ". Another version of this application may do so. If none does, check the bindings of queue "
-                        + attempt.message().incoming().queue() + " with ./tidings queues list",
+                        + attempt.message().incoming().queue() + " with tidings queues list",
                 failure);
     }
 

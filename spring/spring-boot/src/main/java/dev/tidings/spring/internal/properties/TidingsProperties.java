@@ -113,7 +113,7 @@ public record TidingsProperties(
                 throw new InvalidPropertyException(
                         "tidings.broker.postgres.url",
                         "is set, but tidings.broker.type is not postgres",
-                        "Set the type to postgres. Or run ./tidings move-queues, and then remove the URL.");
+                        "Set the type to postgres. Or run tidings move-queues, and then remove the URL.");
             if (type == BrokerType.RABBITMQ && uri != null && !uri.isBlank() && hasAmqpClient())
                 BrokerUri.required(uri);
             if (confirmTimeout.isNegative() || confirmTimeout.isZero())
@@ -199,14 +199,14 @@ public record TidingsProperties(
      *     queue. At least 1d.
      * @param retention Time for which ended sagas, answers to their commands and append ids are kept. At least 1d, and
      *     longer than any saga takes. Default: no limit.
-     * @param archive Time for which sent messages are kept, for './tidings audit' and './tidings repair'. 1d to 365d.
+     * @param archive Time for which sent messages are kept, for 'tidings audit' and 'tidings repair'. 1d to 365d.
      *     It also turns stable ids on. Default: no archive.
      * @param archiveWithoutBodies Types whose bodies the archive does not keep, such as user.created.
      * @param migrate Whether startup creates and migrates the tables, unless Liquibase is the only migration tool on
      *     the class path.
      * @param maxWaiting Maximum number of messages that wait in the outbox. Beyond it, publishing throws an
      *     OutboxFullException. 0 means no limit.
-     * @param history Whether to keep the history of each message for a week, for './tidings explain'.
+     * @param history Whether to keep the history of each message for a week, for 'tidings explain'.
      * @param freezePartitions Whether to stop creating and dropping the inbox's daily partitions, while the database
      *     allows no DDL.
      * @param listenUrl JDBC URL that bypasses a pooler such as PgBouncer, for the connection that listens for other

@@ -43,7 +43,7 @@ public final class AbandonedQueues {
             throw new InvalidPropertyException(
                     "tidings.broker.type",
                     "is not postgres" + left,
-                    "Set it to postgres. Or stop all services, and run ./tidings move-queues.");
+                    "Set it to postgres. Or stop all services, and run tidings move-queues.");
         if (!has(
                 beans.getBean(QueueDatabase.class).pool(),
                 schema,

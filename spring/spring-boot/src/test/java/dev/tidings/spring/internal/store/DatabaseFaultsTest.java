@@ -124,7 +124,7 @@ class DatabaseFaultsTest {
                 .run(context -> assertThat(analysis(context).getDescription())
                         .contains(
                                 "the tables of migration 3",
-                                "./tidings schema --schema tidings --after 3",
+                                "tidings schema --schema tidings --after 3",
                                 "set tidings.store.migrate to true"));
         application().run(context -> assertThat(context).hasNotFailed());
     }

@@ -73,7 +73,7 @@ class StoreTablesTest {
         application()
                 .withPropertyValues("tidings.store.migrate=false")
                 .run(context -> assertThat(failureOf(context))
-                        .contains("no tables of Tidings", "./tidings schema", "set tidings.store.migrate to true"));
+                        .contains("no tables of Tidings", "tidings schema", "set tidings.store.migrate to true"));
     }
 
     @Test
@@ -146,7 +146,7 @@ class StoreTablesTest {
                     .withPropertyValues("tidings.store.migrate=" + migrate)
                     .run(context -> assertThat(failureOf(context))
                             .contains("no tables of Tidings", "somebody has dropped them", "drop the schema")
-                            .doesNotContain("another database", "set tidings.store.migrate", "./tidings schema"));
+                            .doesNotContain("another database", "set tidings.store.migrate", "tidings schema"));
     }
 
     @Test

@@ -141,7 +141,7 @@ class WithoutFlywayTest {
     void with_liquibase_the_tables_are_left_to_the_changelog() {
         assertRefused(
                 application().withClassLoader(new FilteredClassLoader("org.flywaydb")),
-                "./tidings schema",
+                "tidings schema",
                 "your changelog");
         assertThat(version()).isZero();
     }
