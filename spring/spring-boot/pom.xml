@@ -367,6 +367,28 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- Spring binds tidings.subscriptions as texts, but an IDE needs a class. Additional metadata cannot change a type. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>type-of-subscriptions</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <replaceregexp match='("tidings.subscriptions",\s*"type": "java.util.Map.java.lang.String,)java.lang.String'
+                               replace="\1dev.tidings.spring.internal.properties.SubscriptionProperties" encoding="UTF-8">
+                  <fileset dir="${project.build.outputDirectory}" includes="META-INF/spring-configuration-metadata.json"
+                           erroronmissingdir="false"/>
+                </replaceregexp>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
