@@ -48,13 +48,20 @@ final class Development implements ApplicationContextInitializer<ConfigurableApp
             return;
         }
         var application = context.getEnvironment().getProperty("spring.application.name", "application");
-        var login = isTest ? Servers.newDatabase() : Servers.keptDatabase(application);
+        var login = isTest ? Servers.newDatabase() : Servers.keptDatabase(application, portOf(context));
         new BeanWrapperImpl(properties)
                 .setPropertyValues(Map.of("url", login.url(), "username", login.user(), "password", login.password()));
         if (!isTest) context.addApplicationListener(new DevelopmentConsole(context));
         context.addApplicationListener(event -> {
             if (event instanceof ContextRefreshedEvent) refuseLateDatabase(context);
         });
+    }
+
+    private static int portOf(ConfigurableApplicationContext context) {
+        var port = context.getEnvironment().getProperty(Servers.PORT, "0").strip();
+        if (port.matches("\\d{1,5}") && Integer.parseInt(port) <= 65_535) return Integer.parseInt(port);
+        throw new ConfigurationException(
+                Servers.PORT + " is '" + port + "'. Set it to a port such as 5440, or to 0 for any free port.");
     }
 
     /** A servlet filter can need the DataSource before a {@code DynamicPropertyRegistrar} has run. */

@@ -21,6 +21,8 @@ import org.springframework.boot.SpringApplication;
  */
 final class Servers {
 
+    static final String PORT = "tidings.dev.database-port";
+
     private static final Logger log = LoggerFactory.getLogger(Development.class);
     private static final Path HOME = Path.of(Files.exists(Path.of("pom.xml")) ? "target" : "build", "tidings-dev")
             .toAbsolutePath();
@@ -34,10 +36,14 @@ final class Servers {
 
     record Login(String url, String user, String password) {}
 
-    /** Returns the application's database, which keeps its rows until the build directory is cleaned. */
-    static synchronized Login keptDatabase(String application) {
+    /**
+     * Returns the application's database, which keeps its rows until the build directory is cleaned.
+     *
+     * @param port 0 for any free one. A database that this JVM has started already keeps its port
+     */
+    static synchronized Login keptDatabase(String application, int port) {
         var directory = HOME.resolve("applications").resolve(application.replaceAll("[^\\w-]", "_"));
-        var server = ofApplications.computeIfAbsent(directory, Servers::startOnce);
+        var server = ofApplications.computeIfAbsent(directory, key -> startOnce(key, port));
         log.warn(
                 "no database is configured, so one for development has started: url={} user={} directory={}",
                 server.jdbcUrl(),
@@ -73,17 +79,19 @@ final class Servers {
     private static EmbeddedDatabase startForTests() {
         for (int jvm = 1; ; jvm++) {
             try {
-                return start(HOME.resolve("tests").resolve(String.valueOf(jvm)));
+                return start(HOME.resolve("tests").resolve(String.valueOf(jvm)), 0);
             } catch (EmbeddedStartException e) {
                 if (jvm == MOST_TEST_JVMS || !isInUse(e)) throw e;
             }
         }
     }
 
-    private static EmbeddedDatabase startOnce(Path directory) {
+    private static EmbeddedDatabase startOnce(Path directory, int port) {
         try {
-            return start(directory);
+            return start(directory, port);
         } catch (EmbeddedStartException e) {
+            if (port != 0 && String.valueOf(e.getMessage()).contains("is taken"))
+                throw new ConfigurationException(PORT + "=" + port + " cannot be used. " + e.getMessage());
             if (!isInUse(e)) throw e;
             throw new ConfigurationException(
                     "This application runs already, with the database for development in " + directory
@@ -95,10 +103,10 @@ final class Servers {
         return String.valueOf(failure.getMessage()).contains("is in use");
     }
 
-    private static EmbeddedDatabase start(Path directory) {
+    private static EmbeddedDatabase start(Path directory, int port) {
         var server = EmbeddedDatabase.at(directory)
                 .programs(HOME.resolve("programs"))
-                .port(0)
+                .port(port)
                 .start();
         SpringApplication.getShutdownHandlers().add(server::close);
         return server;

@@ -11,8 +11,11 @@ import dev.tidings.Tidings;
 import dev.tidings.deadletter.UnhandledFilter;
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.dev.Harbour.ShipSighted;
+import dev.tidings.testkit.rabbit.FreePort;
 import java.io.IOException;
 import java.net.CookieManager;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -78,6 +81,34 @@ class DevelopmentTest {
                             .update())
                     .isZero();
         }
+    }
+
+    @Test
+    void a_property_fixes_the_port_of_the_database() {
+        int port = FreePort.take();
+
+        try (var context = application().run("--spring.application.name=pier", "--tidings.dev.database-port=" + port)) {
+            assertThat(context.getBean(JdbcConnectionDetails.class).getJdbcUrl())
+                    .isEqualTo("jdbc:postgresql://127.0.0.1:" + port + "/tidings");
+        }
+    }
+
+    @Test
+    void a_taken_port_is_named() throws IOException {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var port = "tidings.dev.database-port=" + taken.getLocalPort();
+
+            assertThat(catchThrowable(() -> application().run("--spring.application.name=quay", "--" + port)))
+                    .hasStackTraceContaining(port)
+                    .hasStackTraceContaining("choose another port");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-1", "65536", "postgres"})
+    void an_invalid_port_is_refused(String port) {
+        assertThat(catchThrowable(() -> application().run("--tidings.dev.database-port=" + port)))
+                .hasStackTraceContaining("tidings.dev.database-port is '" + port + "'");
     }
 
     @Test
