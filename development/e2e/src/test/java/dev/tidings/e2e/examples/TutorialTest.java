@@ -111,6 +111,59 @@ class TutorialTest {
         }
     }
 
+    @Test
+    void a_second_service_gets_the_events_also_after_a_restart_of_each() throws Exception {
+        build(pom -> pom);
+        var billing = buildBilling();
+        int database = FreePort.take();
+        var properties = billing.resolve("target/classes/application.properties");
+        var portOfPage = block(PAGE, "properties").replaceFirst("(?s).*database-port=(\\d+).*", "$1");
+        Files.writeString(properties, Files.readString(properties).replace(":" + portOfPage, ":" + database));
+        var first = fromClasses("-Dtidings.dev.database-port=" + database);
+        var second = List.of(
+                "-Dserver.port=0",
+                "-Dserver.address=127.0.0.1",
+                "-Dtidings.start-timeout=2m",
+                "-cp",
+                billing.resolve("target/classes") + File.pathSeparator + classPath(),
+                "org.example.billing.BillingApplication");
+
+        try (var welcome = start(first)) {
+            welcome.awaitOutput("Started WelcomeApplication");
+            try (var accounts = new UserApplication(billing, second)) {
+                accounts.awaitOutput("Started BillingApplication");
+                register("ada@example.org", "Ada");
+                accounts.awaitOutput("Account for Ada");
+            }
+            register("bob@example.org", "Bob");
+            welcome.awaitOutput("Mail to bob@example.org");
+        }
+        try (var welcome = start(first)) {
+            welcome.awaitOutput("Started WelcomeApplication");
+            try (var accounts = new UserApplication(billing, second)) {
+                assertThat(accounts.awaitOutput("Account for Bob")).doesNotContain("Account for Ada");
+            }
+        }
+    }
+
+    /** Running it would need Docker. */
+    @Test
+    void the_guides_test_with_testcontainers_compiles() throws Exception {
+        var dependency = "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><scope>test</scope></dependency>";
+        var more = dependency.formatted("dev.tidings", "tidings-spring-boot-test")
+                + dependency.formatted("org.springframework.boot", "spring-boot-starter-test")
+                + block("testing.md", "xml");
+        writeProject(pom -> pom.replaceFirst("(?m)^  </dependencies>", more + "$0"));
+        write(
+                PROJECT.resolve("src/test/java/org/example/welcome/UsersTest.java"),
+                Files.readString(Path.of("src/test/resources/testcontainers/java/UsersTest.java")));
+
+        Tools.maven(PROJECT, repository, WORK.resolve("maven.log"), "test-compile");
+
+        assertThat(PROJECT.resolve("target/test-classes/org/example/welcome/UsersTest.class"))
+                .exists();
+    }
+
     private static String withStarter(String transport, String pom) {
         var more = "<dependency><groupId>dev.tidings</groupId><artifactId>%s</artifactId></dependency>";
         return pom.replace("starter-postgres", "starter-" + transport)
@@ -120,34 +173,59 @@ class TutorialTest {
     }
 
     private static void build(UnaryOperator<String> edit, String... first) throws IOException, InterruptedException {
-        Tools.emptied(PROJECT);
-        write("pom.xml", edit.apply(block(PAGE, "xml")));
-        write("src/main/resources/application.properties", block(PAGE, "properties"));
-        write(
-                "src/main/java/org/example/welcome/WelcomeApplication.java",
-                "package org.example.welcome;\n" + block(PAGE, "java"));
+        writeProject(edit);
         var goals = new ArrayList<>(List.of(first));
         goals.addAll(List.of("package", "dependency:build-classpath", "-Dmdep.outputFile=class-path.txt"));
         Tools.maven(PROJECT, repository, WORK.resolve("maven.log"), goals.toArray(String[]::new));
+        sharePrograms(PROJECT);
+    }
+
+    private static void writeProject(UnaryOperator<String> edit) throws IOException {
+        Tools.emptied(PROJECT);
+        write(PROJECT.resolve("pom.xml"), edit.apply(block(PAGE, "xml")));
+        write(PROJECT.resolve("src/main/resources/application.properties"), block(PAGE, "properties"));
+        write(
+                PROJECT.resolve("src/main/java/org/example/welcome/WelcomeApplication.java"),
+                "package org.example.welcome;\n" + block(PAGE, "java"));
+    }
+
+    private static Path buildBilling() throws IOException, InterruptedException {
+        var project = Tools.emptied(WORK.resolve("billing"));
+        write(project.resolve("pom.xml"), block(PAGE, "xml").replace(">welcome<", ">billing<"));
+        write(
+                project.resolve("src/main/resources/application.properties"),
+                blocks(PAGE, "properties").getLast());
+        write(
+                project.resolve("src/main/java/org/example/billing/BillingApplication.java"),
+                "package org.example.billing;\n" + blocks(PAGE, "java").getLast());
+        Tools.maven(project, repository, WORK.resolve("maven.log"), "compile");
+        sharePrograms(project);
+        return project;
+    }
+
+    private static void sharePrograms(Path project) throws IOException {
         Files.createSymbolicLink(
-                Files.createDirectories(PROJECT.resolve("target/tidings-dev")).resolve("programs"),
+                Files.createDirectories(project.resolve("target/tidings-dev")).resolve("programs"),
                 Files.createDirectories(SharedPrograms.POSTGRESQL));
     }
 
     /** Returns the first block of code in this language on a page of the guide. */
     static String block(String name, String language) throws IOException {
+        return blocks(name, language).getFirst();
+    }
+
+    private static List<String> blocks(String name, String language) throws IOException {
         var page = Files.readString(Checkout.file("docs/guide", name));
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(page)
                 .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+                .map(block -> block.group(1))
+                .toList();
     }
 
-    private static void write(String file, String text) throws IOException {
-        Files.createDirectories(PROJECT.resolve(file).getParent());
-        Files.writeString(PROJECT.resolve(file), text);
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 
     private static void assertNoJar(String names) throws IOException {
@@ -173,26 +251,30 @@ class TutorialTest {
     private UserApplication start(List<String> options) throws IOException {
         var all = new ArrayList<>(
                 List.of("-Dserver.port=" + port, "-Dserver.address=127.0.0.1", "-Dtidings.start-timeout=2m"));
+        all.add("-Dtidings.dev.database-port=0"); // the options may override it
         all.addAll(options);
         return new UserApplication(PROJECT, all);
     }
 
     private void assertMailsAndParks(UserApplication application) throws IOException, InterruptedException {
         assertThat(application.awaitOutput("Started WelcomeApplication")).doesNotContain("there is no store");
-        try (var http = HttpClient.newHttpClient()) {
-            for (var email : List.of("ada@example.org", "no address")) {
-                var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/users"))
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString("{\"email\":\"" + email + "\",\"name\":\"Ada\"}"))
-                        .build();
-                assertThat(http.send(request, HttpResponse.BodyHandlers.discarding())
-                                .statusCode())
-                        .isEqualTo(200);
-            }
-        }
+        register("ada@example.org", "Ada");
+        register("no address", "Ada");
         application.awaitOutput("Mail to ada@example.org");
         assertThat(application.awaitOutput("after 3 attempts: handler-failed: invalid address"))
                 .containsOnlyOnce("Mail to ")
                 .containsOnlyOnce("Mails.welcome(WelcomeApplication.java:");
+    }
+
+    private void register(String email, String name) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/users"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"email\":\"" + email + "\",\"name\":\"" + name + "\"}"))
+                .build();
+        try (var http = HttpClient.newHttpClient()) {
+            assertThat(http.send(request, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(200);
+        }
     }
 }

@@ -185,6 +185,7 @@ class DocumentationTest {
                 "spring/spring-boot/src/test",
                 "spring/spring-boot-test/src/test",
                 "development/e2e/src/test/resources/modulith/new/src/main",
+                "development/e2e/src/test/resources/testcontainers",
                 "examples/codecs/src/main",
                 "examples/kafka-outside/src/main",
                 "examples/sqs/src/main",
