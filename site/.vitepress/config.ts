@@ -1,7 +1,7 @@
 import { slug } from 'github-slugger'
 import { defineConfig, type MarkdownRenderer } from 'vitepress'
 import { checkLinks } from '../src/links'
-import { PAGES, sidebar, stagePages } from '../src/pages'
+import { PAGES, publishMarkdown, sidebar, stagePages } from '../src/pages'
 import { search } from '../src/search'
 
 const base = `/${process.env.TIDINGS_SITE_BASE ?? ''}/`.replace(/\/+/g, '/')
@@ -55,7 +55,10 @@ export default defineConfig({
     config: (markdown) => void markdown.use(diagrams).use(plainPages).use(columnNames)
   },
   vite: { build: { chunkSizeWarningLimit: 2000 } },
-  buildEnd: ({ outDir }) => checkLinks(outDir, base),
+  buildEnd: ({ outDir, site }) => {
+    publishMarkdown(outDir, site.title, site.description)
+    checkLinks(outDir, base)
+  },
   themeConfig: {
     logo: '/icon.svg',
     nav: [

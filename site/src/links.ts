@@ -1,6 +1,7 @@
 // Checks the built site. VitePress' own check knows neither anchors nor the Javadoc.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { LINK } from './pages'
 
 const ORIGIN = 'http://site.invalid'
 const REFERENCE = /<(a|img|link|script)\s[^>]*?\b(?:href|src)="([^"]*)"/g
@@ -16,12 +17,16 @@ export function checkLinks(directory: string, base: string) {
     return !url.hash || file.startsWith('api/') || read(file).includes(`id="${decodeURIComponent(url.hash.slice(1))}"`)
   }
 
-  const problems = readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.html'))
-    .flatMap((page) =>
-      [...read(page).matchAll(REFERENCE)]
-        .filter(([, tag, target]) => !isValid(tag, new URL(target, ORIGIN + base + page)))
-        .map(([, , target]) => `${page}: ${target}`)
-    )
+  function referencesOf(page: string): string[][] {
+    if (page.endsWith('.html')) return [...read(page).matchAll(REFERENCE)].map(([, tag, target]) => [tag, target])
+    const isMarkdown = page === 'llms.txt' || (page.endsWith('.md') && !/^(api|source)\//.test(page))
+    return isMarkdown ? [...read(page).matchAll(LINK)].map(([, target]) => ['a', target]) : []
+  }
+
+  const problems = readdirSync(directory, { recursive: true, encoding: 'utf8' }).flatMap((page) =>
+    referencesOf(page)
+      .filter(([tag, target]) => !isValid(tag, new URL(target, ORIGIN + base + page)))
+      .map(([, target]) => `${page}: ${target}`)
+  )
   if (problems.length > 0) throw new Error(`Broken links, or files of other hosts:\n${problems.join('\n')}`)
 }

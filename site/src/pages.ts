@@ -7,7 +7,7 @@ const ROOT = resolve('..')
 const JAVADOC = resolve('target/apidocs')
 const FRONT_PAGE = 'site/index.md'
 const CONTENTS = 'docs/README.md'
-const LINK = /\]\(([^)#:]+)(#[^)]*)?\)/g
+export const LINK = /\]\(([^)#:]+)(#[^)]*)?\)/g
 
 export const PAGES = resolve('target/pages')
 
@@ -56,17 +56,30 @@ export function stagePages() {
   stage(FRONT_PAGE, new Set())
 }
 
-/** Returns a group for each heading of the table of contents. */
-export function sidebar(): DefaultTheme.SidebarItem[] {
+/** Returns the headings of the table of contents, each with the titles and places of its pages. */
+function contents() {
   return read(CONTENTS)
     .split('\n## ')
     .slice(1)
-    .map((section, index) => ({
-      text: section.split('\n')[0],
-      collapsed: index > 0,
-      items: [...section.matchAll(/\[(.+)\]\((.+)\)/g)].map(([, text, target]) => ({
-        text,
-        link: `/${placeOf(join('docs', target))}`.replace(/(index)?\.md$/, '')
-      }))
+    .map((section) => ({
+      heading: section.split('\n')[0],
+      pages: [...section.matchAll(/\[(.+)\]\((.+)\)/g)].map(([, title, target]) => ({ title, place: placeOf(join('docs', target)) }))
     }))
+}
+
+export function sidebar(): DefaultTheme.SidebarItem[] {
+  return contents().map(({ heading, pages }, index) => ({
+    text: heading,
+    collapsed: index > 0,
+    items: pages.map(({ title, place }) => ({ text: title, link: `/${place}`.replace(/(index)?\.md$/, '') }))
+  }))
+}
+
+/** Puts the Markdown of each page beside its HTML, and lists it in llms.txt for coding assistants. */
+export function publishMarkdown(directory: string, title: string, description: string) {
+  cpSync(PAGES, directory, { recursive: true, filter: (source) => source !== join(PAGES, 'public') })
+  const sections = contents().map(
+    ({ heading, pages }) => `## ${heading}\n\n${pages.map(({ title, place }) => `- [${title}](${place})\n`).join('')}`
+  )
+  writeFileSync(join(directory, 'llms.txt'), [`# ${title}\n`, `> ${description}\n`, ...sections].join('\n'))
 }
