@@ -7,7 +7,7 @@
 @template.layout(view = view, title = "Repair", content = @`
 @if(repair == null)
   @template.ui.head(title = "Repair", parent = "Audit", parentHref = "audit")
-  @template.ui.empty(title = "This console has no repair", icon = "info", content = @`A repair ends with the console that runs it. Plan it again for the rest.`)
+  @template.ui.empty(title = "There is no repair", icon = "info", content = @`A repair stops when the console that runs it ends. Plan it again for the remaining messages.`)
 @else
   !{var request = repair.request(); var plan = repair.plan(); var phase = repair.phase();}
   !{gg.jte.Content fields = @`@template.ui.hidden(name = "service", value = request.service())@template.ui.hidden(name = "queue", value = request.queue())`;}

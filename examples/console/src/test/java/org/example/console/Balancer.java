@@ -20,7 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** One address for several replicas. It gives each request to the next one, as a load balancer without affinity does. */
 final class Balancer implements AutoCloseable {
 
-    private static final Set<String> OF_ONE_HOP = Set.of("connection", "content-length", "host", "transfer-encoding");
+    private static final Set<String> OF_ONE_HOP =
+            Set.of("connection", "content-length", "host", "transfer-encoding", "upgrade");
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final HttpClient client =

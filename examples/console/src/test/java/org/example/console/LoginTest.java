@@ -46,9 +46,7 @@ class LoginTest {
             sql("postgres").sql("create database " + name).update();
         for (var service : List.of("orders", "mails"))
             PostgresStore.of(database(service), service).migrate();
-        sql("mails").sql("""
-            insert into mails.unhandled (queue, state, blocks, attempts, ended, reason, exchange, routing_key, properties, body)
-            values ('receipts', 'DEAD', false, 1, 1, 'unreadable', 'orders', 'order.placed', '{}', convert_to(?, 'UTF8'))""").param(IN_BODY).update();
+        park("receipts");
         var balancer = keep(new Balancer());
         console = balancer.address();
         provider = origin(keep(Provider.start(console)));
@@ -128,9 +126,7 @@ class LoginTest {
 
     @Test
     void an_operator_comes_to_the_wanted_page_and_the_log_of_actions_names_the_person() throws Exception {
-        var id = sql("mails").sql("""
-            insert into mails.unhandled (queue, state, blocks, attempts, ended, reason, exchange, routing_key, properties, body)
-            values ('reviews', 'DEAD', false, 1, 1, 'unreadable', 'orders', 'order.placed', '{}', '') returning id""").query(Long.class).single();
+        var id = park("reviews");
         logIn("olga", "tidings/failed/mails/" + id);
 
         browser.find("[data-opens=discard]").click();
@@ -171,6 +167,15 @@ class LoginTest {
                 .update();
 
         browser.textWith("your session has ended");
+    }
+
+    /** Stores a dead letter, and returns its number. */
+    private static long park(String queue) {
+        return sql("mails").sql("""
+            insert into mails.unhandled (queue, state, blocks, attempts, ended, first_failure, last_failure, reason, detail,
+                                         exchange, routing_key, properties, body)
+            values (?, 'DEAD', false, 1, 1, now(), now(), 'unreadable', 'no JSON', 'orders', 'order.placed', '{}', convert_to(?, 'UTF8'))
+            returning id""").params(queue, IN_BODY).query(Long.class).single();
     }
 
     private static void logIn(String name, String page) {

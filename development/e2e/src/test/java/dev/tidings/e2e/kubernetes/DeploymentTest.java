@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tidings.EventType;
 import dev.tidings.Tidings;
+import dev.tidings.e2e.repair.Operator;
 import dev.tidings.fixtures.Checkout;
 import dev.tidings.fixtures.PrivatePostgres;
 import dev.tidings.spring.Subscribe;
@@ -77,7 +78,9 @@ class DeploymentTest {
         asOwner("grant shop_service to shop_operator");
         var rights = sqlOf("least-privileges.md");
         asOwner(rights.getFirst());
-        asOwner(rights.getFirst().replace(" tidings ", " tidings_broker "));
+        asOwner(rights.getFirst()
+                .replace("schema tidings", "schema tidings_broker")
+                .replace("exists tidings", "exists tidings_broker"));
         for (int deployment = 0; deployment < 2; deployment++)
             for (var container : Manifests.containers("Job", "orders-migrate")) tool(container);
         asOwner(sqlOf("kubernetes.md").getFirst());
@@ -160,7 +163,7 @@ class DeploymentTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
+                Operator.tool().toString(),
                 "dev.tidings.cli.Launcher"));
         container.path("args").forEach(each -> command.add(each.asString()));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The command-line tool in a process of its own, with the JDBC URLs of several databases. */
-record Operator(List<String> databases) {
+public record Operator(List<String> databases) {
 
     record Run(int exitCode, String output) {}
 
@@ -32,7 +32,8 @@ record Operator(List<String> databases) {
         return builder.start();
     }
 
-    private static Path tool() throws IOException {
+    /** Returns the tool's jar, whose manifest names its libraries. */
+    public static Path tool() throws IOException {
         try (var jars = Files.newDirectoryStream(Checkout.file("operator", "cli", "target"), "tidings-cli*.jar")) {
             for (var jar : jars) if (!jar.toString().matches(".*-(sources|javadoc|tests)\\.jar")) return jar;
         }
