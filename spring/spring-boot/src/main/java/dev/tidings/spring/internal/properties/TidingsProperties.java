@@ -72,6 +72,12 @@ public record TidingsProperties(
     public TidingsProperties {
         requireNotNegative("tidings.start-timeout", startTimeout);
         requireNotNegative("tidings.drain-timeout", drainTimeout);
+        // A console without Tidings has the same variable as the tool, and no transport.
+        if (enabled && broker.type() != BrokerType.POSTGRES && broker.postgres().url() != null)
+            throw new InvalidPropertyException(
+                    "tidings.broker.postgres.url",
+                    "is set, but tidings.broker.type is not postgres",
+                    "Set the type to postgres. Or run tidings move-queues, and then remove the URL.");
         scanPackages = List.copyOf(scanPackages);
         propagate = List.copyOf(propagate);
         subscriptions = Map.copyOf(subscriptions);
@@ -109,11 +115,6 @@ public record TidingsProperties(
             @Nullable Integer priority) {
 
         public Broker {
-            if (type != BrokerType.POSTGRES && postgres.url() != null)
-                throw new InvalidPropertyException(
-                        "tidings.broker.postgres.url",
-                        "is set, but tidings.broker.type is not postgres",
-                        "Set the type to postgres. Or run tidings move-queues, and then remove the URL.");
             if (type == BrokerType.RABBITMQ && uri != null && !uri.isBlank() && hasAmqpClient())
                 BrokerUri.required(uri);
             if (confirmTimeout.isNegative() || confirmTimeout.isZero())

@@ -107,6 +107,9 @@ class ConsoleStartTest {
         onlyTheConsole
                 .withPropertyValues(
                         "TIDINGS_DATABASE_URL=" + database.url(),
+                        "tidings.broker.postgres.url=" + database.url(),
+                        "tidings.broker.postgres.username=" + login.getUsername(),
+                        "tidings.broker.postgres.password=" + login.getPassword(),
                         "tidings.database.user=" + login.getUsername(),
                         "tidings.database.password=" + login.getPassword())
                 .run(context -> {
