@@ -1,5 +1,6 @@
 package dev.tidings.e2e.codec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,6 +70,37 @@ class CodecTest {
         Depot.publish(tidings, Depot.parcels(0, 30, 10));
 
         depot.awaitEachOnceInOrder(30, 10);
+    }
+
+    /** Like a generated class, it has no constructor that Jackson could call. */
+    static final class Label {
+        final String text;
+
+        Label(String first, String second) {
+            text = first + second;
+        }
+    }
+
+    @Test
+    void an_ordered_queue_decodes_a_message_only_when_it_is_next() {
+        var decoded = new CopyOnWriteArrayList<String>();
+        var labels = EventClass.of(Label.class, "label.printed")
+                .subject(label -> label.text.substring(0, 1))
+                .codec(Codec.of((Label label) -> label.text.getBytes(UTF_8), bytes -> {
+                    decoded.add(new String(bytes, UTF_8));
+                    return new Label(new String(bytes, UTF_8), "");
+                }));
+        var publisher = depot.start(depot.bare().event(labels));
+        depot.start(depot.bare().event(labels).subscribe(depot.subscription().on(Label.class, (message, tx) -> {
+            throw new IllegalStateException("no paper");
+        })));
+        Depot.publish(publisher, new Label("a", "1"));
+        await().until(() -> depot.count("unhandled where state = 'DEAD'") == 1);
+
+        Depot.publish(publisher, new Label("a", "2"));
+
+        await().until(() -> depot.count("unhandled where state = 'BEHIND'") == 1);
+        assertThat(decoded).contains("a1").doesNotContain("a2");
     }
 
     @Test
