@@ -67,7 +67,9 @@ jobs:
       - uses: actions/upload-artifact@v6
         with:
           name: bundle
-          path: /tmp/release/bundle.zip
+          path: |
+            /tmp/release/bundle.zip
+            /tmp/release/*-all.jar*
           if-no-files-found: error
           overwrite: true
       - if: failure()
@@ -129,9 +131,8 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          unzip -j bundle.zip '*/tidings-cli-*-bin.tar.gz' '*/tidings-cli-*-bin.tar.gz.asc' \
-            '*/tidings-cli-*-all.jar' '*/tidings-cli-*-all.jar.asc' -d tool
-          gh release create "v$VERSION" tool/* --target "$GITHUB_SHA" --title "Tidings $VERSION" \
+          unzip -j bundle.zip '*/tidings-cli-*-bin.tar.gz' '*/tidings-cli-*-bin.tar.gz.asc' -d tool
+          gh release create "v$VERSION" tool/* ./*-all.jar* --target "$GITHUB_SHA" --title "Tidings $VERSION" \
             --prerelease=${{ contains(inputs.version, '-') }} \
             --notes "Maven: \`dev.tidings:tidings-bom:$VERSION\`. [Changes]($GITHUB_SERVER_URL/$GH_REPO/blob/v$VERSION/CHANGELOG.md)"
 

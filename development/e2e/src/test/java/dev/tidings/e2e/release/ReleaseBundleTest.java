@@ -158,8 +158,10 @@ class ReleaseBundleTest {
         }
 
         assertThat(owner.run(0, tool, "--version")).contains(VERSION);
-        assertThat(owner.run(0, java, "-jar", fileOf("tidings-cli", "-all.jar").toString(), "--version"))
-                .contains(VERSION);
+        var jar = bundle.resolveSibling("tidings-cli-" + VERSION + "-all.jar").toString();
+        assertThat(owner.run(0, java, "-jar", jar, "--version")).contains(VERSION);
+        assertThat(owner.gpg("--status-fd=1", "--verify", jar + ".asc", jar)).contains("GOODSIG");
+        assertThat(fileOf("tidings-cli", "-all.jar")).doesNotExist();
     }
 
     /** Pastes the project from its page, with free ports. Returns its class path. */
