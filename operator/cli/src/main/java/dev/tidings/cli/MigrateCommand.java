@@ -97,7 +97,7 @@ final class MigrateCommand implements Callable<Integer> {
     private String migrate(DataSource source, Schema tables) throws SQLException {
         if (broker) {
             new BrokerTables(new Database(source), tables, true).migrate();
-            return "the queues in schema " + tables.name() + " are up to date.";
+            return "the queues in schema " + tables.name() + " are now up to date.";
         }
         var store = StoreInspection.of(source, tables.name());
         int before = store.version();

@@ -113,6 +113,14 @@ class WorkDueTest {
         assertThatThrownBy(() -> number("work_due('elsewhere')")).hasMessageContaining("not in the schema elsewhere");
     }
 
+    @Test
+    void queues_that_the_service_has_left_are_an_error_and_not_a_zero() throws SQLException {
+        useQueuesInPostgresql();
+        run("insert into service_topology values ('broker', 'postgresql 1/2/tidings_broker', 'postgresql', now())");
+
+        assertThatThrownBy(() -> number("work_due()")).hasMessageContaining("not in the schema tidings_broker");
+    }
+
     private static void useQueuesInPostgresql() throws SQLException {
         run("""
             select tidings_broker.declare_topology('{bells}', '{tower,neighbour}', '{}', '{bells,bells}',

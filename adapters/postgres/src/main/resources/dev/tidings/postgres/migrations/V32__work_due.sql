@@ -22,6 +22,7 @@ declare
     by_now constant timestamptz := clock_timestamp();
     own text[];
     is_there boolean := false;
+    last_used text;
     queued bigint := 0;
 begin
     own := array(select distinct q.queue from service_queue q where q.is_lasting);
@@ -29,9 +30,17 @@ begin
         if to_regclass(format('%I.queue', queue_schema)) is not null then
             execute format('select exists (select from %I.queue where name = any($1))', queue_schema) into is_there using own;
         end if;
+        -- Queues with the same names stay behind when a service changes to those of another database.
+        select t.name into last_used from service_topology t
+         where t.kind = 'broker' and t.transport = 'postgresql' order by t.seen_at desc limit 1;
+        if is_there and last_used is not null then
+            select last_used = concat_ws('/', 'postgresql ' || system_identifier, d.oid, queue_schema) into is_there
+              from pg_control_system(), pg_database d where d.datname = current_database();
+        end if;
         if not is_there then
             raise exception 'the queues of this service are not in the schema % of this database', queue_schema
-                using hint = 'Pass their schema to work_due. If they are in another database, pass null, and count them there.';
+                using hint = 'Pass their schema to work_due. If they are in another database, pass null, and count them there.'
+                             ' After a restore from a dump, start the service once.';
         end if;
         own := array(select unnest(own) except select p.queue from subscription_pause p);
         execute format('select count(*) from (select from %1$I.queue q join %1$I.message m on m.queue = q.id

@@ -118,6 +118,7 @@ public final class TopologyWatch implements Chore {
         boolean isDue = isLast || environment.nanoTime() - writtenAt > RENEWAL.toNanos();
         if (records != null && (isDue || !lost.isEmpty() || !written.keySet().equals(present.keySet()))) {
             if (!present.isEmpty() || !lost.isEmpty()) records.write(broker.system(), present, lost, now);
+            if (isConnected && !isLast) locate(records, now);
             topology.written();
             written = present;
             writtenAt = environment.nanoTime();
@@ -125,6 +126,12 @@ public final class TopologyWatch implements Chore {
         }
         // Its bindings are back only when the whole declaration has ended.
         if (isConnected || topology.outage() != null) topology.recorded(found.keySet());
+    }
+
+    private void locate(TopologyRecords store, Instant now) {
+        var routing = Port.ROUTING.in(broker);
+        var identity = routing == null ? null : routing.identity();
+        if (identity != null) store.locate(broker.system(), identity.name(), now);
     }
 
     /** With a store, dead letters are in the database. */

@@ -23,4 +23,7 @@ public interface TopologyRecords {
 
     /** @param lost since when each part may have been missing, up to {@code now} */
     void write(String transport, Map<Part, Instant> seen, Map<Part, Instant> lost, Instant now);
+
+    /** Stores which broker the service uses now, by its {@link Routing.Identity#name}. */
+    void locate(String transport, String broker, Instant now);
 }

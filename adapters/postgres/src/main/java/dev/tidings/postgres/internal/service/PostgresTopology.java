@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Rows of {@code service_topology}. */
@@ -93,6 +94,22 @@ public record PostgresTopology(Database database, Schema schema) implements Topo
             if (since != null) row.put("lost_until", now.toString());
             if (since != null && part.kind() != Kind.MARKER) row.put("lost_since", since.toString());
         });
+        write(rows);
+    }
+
+    /** Only the function {@code work_due} reads this row. */
+    @Override
+    public void locate(String transport, String broker, Instant now) {
+        var rows = JsonNodeFactory.instance.arrayNode();
+        rows.addObject()
+                .put("kind", "broker")
+                .put("name", broker)
+                .put("transport", transport)
+                .put("seen_at", now.toString());
+        write(rows);
+    }
+
+    private void write(ArrayNode rows) {
         database.ask(connection -> {
             try (var statement = connection.prepareStatement(schema.in(WRITE))) {
                 statement.setString(1, rows.toString());
