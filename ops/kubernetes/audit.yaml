@@ -17,7 +17,7 @@ spec:
           containers:
             - name: audit
               image: registry.example.org/tidings-tool:0.1.0-SNAPSHOT
-              args: [audit]
+              args: [audit, --wait]
               envFrom:
                 - secretRef: {name: tidings-databases}
               resources:

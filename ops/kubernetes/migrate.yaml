@@ -14,7 +14,7 @@ spec:
           args: [migrate, --schema, tidings]
           envFrom:
             - secretRef: {name: orders-migrator}
-        # Only for queues in PostgreSQL. On RabbitMQ and Kafka, delete this container.
+        # Only for the service whose database has the queues. For all others, and on RabbitMQ and Kafka, delete this container.
         - name: queues
           image: registry.example.org/tidings-tool:0.1.0-SNAPSHOT
           args: [migrate, --broker]

@@ -158,7 +158,8 @@ final class Landscape {
                     foreign.add("the messages of " + source);
         if (!foreign.isEmpty())
             gaps.add("No archive here has " + String.join(", ", foreign)
-                    + ". Is the publisher's database named, and may this role read it?");
+                    + ". Is the publisher's database named, and may this role read it?"
+                    + " If a service handles its own events, this ends when it publishes the first one.");
         return List.copyOf(gaps);
     }
 

@@ -53,7 +53,8 @@ public final class Unclaimed {
             return why != Why.UNKNOWN
                     ? sentence
                     : sentence + " Name its database. If a program without Tidings gets them, run: " + Tool.COMMAND
-                            + " archive outside " + type;
+                            + " archive outside " + type
+                            + ". If you have removed their queue, audit only the later time, with --since.";
         }
     }
 
