@@ -1,6 +1,7 @@
 import { slug } from 'github-slugger'
 import { defineConfig, type MarkdownRenderer } from 'vitepress'
 import { checkLinks } from '../src/links'
+import { publishRedirects } from '../src/moved'
 import { PAGES, publishMarkdown, sidebar, stagePages } from '../src/pages'
 import { search } from '../src/search'
 
@@ -42,7 +43,7 @@ stagePages()
 
 export default defineConfig({
   title: 'Tidings',
-  description: 'Events between Java services that commit with your transaction, take effect once, and are never lost.',
+  description: 'Events between Java services that commit with your transaction, and take effect once.',
   base,
   srcDir: PAGES,
   outDir: 'target/html',
@@ -57,6 +58,7 @@ export default defineConfig({
   vite: { build: { chunkSizeWarningLimit: 2000 } },
   buildEnd: ({ outDir, site }) => {
     publishMarkdown(outDir, site.title, site.description)
+    publishRedirects(outDir)
     checkLinks(outDir, base)
   },
   themeConfig: {

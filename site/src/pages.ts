@@ -63,16 +63,25 @@ function contents() {
     .slice(1)
     .map((section) => ({
       heading: section.split('\n')[0],
-      pages: [...section.matchAll(/\[(.+)\]\((.+)\)/g)].map(([, title, target]) => ({ title, place: placeOf(join('docs', target)) }))
+      pages: [...section.matchAll(/^( *)- \[(.+)\]\((.+)\)/gm)].map(([, indent, title, target]) => ({
+        title,
+        place: placeOf(join('docs', target)),
+        isNested: indent !== ''
+      }))
     }))
 }
 
 export function sidebar(): DefaultTheme.SidebarItem[] {
-  return contents().map(({ heading, pages }, index) => ({
-    text: heading,
-    collapsed: index > 0,
-    items: pages.map(({ title, place }) => ({ text: title, link: `/${place}`.replace(/(index)?\.md$/, '') }))
-  }))
+  return contents().map(({ heading, pages }, index) => {
+    const items: DefaultTheme.SidebarItem[] = []
+    for (const { title, place, isNested } of pages) {
+      const item = { text: title, link: `/${place}`.replace(/(index)?\.md$/, '') }
+      const parent = items.at(-1)
+      if (isNested && parent) Object.assign(parent, { collapsed: true, items: [...(parent.items ?? []), item] })
+      else items.push(item)
+    }
+    return { text: heading, collapsed: index > 0, items }
+  })
 }
 
 /** Puts the Markdown of each page beside its HTML, and lists it in llms.txt for coding assistants. */

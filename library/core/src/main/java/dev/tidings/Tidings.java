@@ -97,6 +97,9 @@ public final class Tidings implements AutoCloseable {
      * Returns a publisher for a transaction that a framework begins and ends. The framework
      * {@linkplain PendingBatch#release() releases} the messages just before the commit.
      *
+     * <p>The batch does not see a rollback to a savepoint. After such a rollback, the framework must call
+     * {@link PendingBatch#removeAfter}. Otherwise the messages of the undone work are sent.
+     *
      * @param connection gives the transaction's connection
      */
     public PendingBatch hold(Supplier<Connection> connection) {
@@ -106,6 +109,8 @@ public final class Tidings implements AutoCloseable {
     /**
      * Joins a transaction that jOOQ, Jdbi or you opened on this connection. Each message is stored at the call, and
      * leaves within a second of the commit. Not thread-safe.
+     *
+     * <p>With Hibernate, flush before you publish. The flush takes the row locks that keep a subject's order.
      *
      * <p>You commit or roll back yourself: {@link Transaction#connection()} returns this connection, without
      * restrictions. A call throws an {@link IllegalStateException} if the connection is closed or in auto-commit mode.

@@ -146,20 +146,20 @@ class TutorialTest {
         }
     }
 
-    /** Running it would need Docker. */
+    /** Running the second test would need Docker. */
     @Test
-    void the_guides_test_with_testcontainers_compiles() throws Exception {
-        var dependency = "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><scope>test</scope></dependency>";
-        var more = dependency.formatted("dev.tidings", "tidings-spring-boot-test")
-                + dependency.formatted("org.springframework.boot", "spring-boot-starter-test")
-                + block("testing.md", "xml");
+    void the_guides_first_test_passes_and_its_test_with_testcontainers_compiles() throws Exception {
+        var more = String.join("", blocks("testing.md", "xml"));
         writeProject(pom -> pom.replaceFirst("(?m)^  </dependencies>", more + "$0"));
-        write(
-                PROJECT.resolve("src/test/java/org/example/welcome/UsersTest.java"),
-                Files.readString(Path.of("src/test/resources/testcontainers/java/UsersTest.java")));
+        for (var test : List.of("WelcomeApplicationTest.java", "UsersTest.java"))
+            write(
+                    PROJECT.resolve("src/test/java/org/example/welcome").resolve(test),
+                    Files.readString(Path.of("src/test/resources/testcontainers/java", test)));
+        sharePrograms(PROJECT);
 
-        Tools.maven(PROJECT, repository, WORK.resolve("maven.log"), "test-compile");
+        Tools.maven(PROJECT, repository, WORK.resolve("maven.log"), "test", "-Dtest=WelcomeApplicationTest");
 
+        assertThat(WORK.resolve("maven.log")).content().contains("Tests run: 2, Failures: 0, Errors: 0");
         assertThat(PROJECT.resolve("target/test-classes/org/example/welcome/UsersTest.class"))
                 .exists();
     }

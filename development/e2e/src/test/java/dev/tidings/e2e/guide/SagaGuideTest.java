@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.Bean;
 
 /** Runs the code of the guide about sagas, with broker and stores in memory. */
 class SagaGuideTest {
@@ -116,9 +117,10 @@ class SagaGuideTest {
         started.reversed().forEach(Tidings::close);
     }
 
-    private static Saga<OrderState> orderSaga() {
-        // snippet: saga
-        var saga = Saga.named("order", 1, OrderState.class)
+    // snippet: saga
+    @Bean
+    Saga<OrderState> orderSaga() {
+        return Saga.named("order", 1, OrderState.class)
                 .startedBy(OrderPlaced.class, OrderPlaced::orderId, OrderState::of)
                 .step(
                         "inventory",
@@ -146,21 +148,20 @@ class SagaGuideTest {
                 .deadline(ofMinutes(10))
                 .completedBy(OrderConfirmed.class, s -> new OrderConfirmed(s.orderId(), s.charge()))
                 .compensatedBy(OrderRejected.class, (s, reason) -> new OrderRejected(s.orderId(), reason));
-        // end
-        return saga;
     }
+    // end
 
     @Test
     void an_order_without_a_refusal_is_confirmed() throws Exception {
         inventory();
         payment();
-        var orders = orders(orderSaga());
+        var tidings = orders(orderSaga());
 
-        orders.inTransaction(tx -> tx.publish(new OrderPlaced(order, "chair", 2)));
+        tidings.inTransaction(tx -> tx.publish(new OrderPlaced(order, "chair", 2)));
 
         await().until(() -> ends.equals(List.of(new OrderConfirmed(order, "charge 1"))));
         // snippet: saga-find
-        var view = requireNonNull(orders.sagas().find("order", order.toString()));
+        var view = requireNonNull(tidings.sagas().find("order", order.toString()));
         // end
         assertThat(view.status()).isEqualTo(SagaStatus.COMPLETED);
         assertThat(stock).isEqualTo(3);
@@ -170,9 +171,9 @@ class SagaGuideTest {
     void an_order_with_one_refusal_is_rejected() {
         inventory();
         payment();
-        var orders = orders(orderSaga());
+        var tidings = orders(orderSaga());
 
-        orders.inTransaction(tx -> tx.publish(new OrderPlaced(order, "chair", 7)));
+        tidings.inTransaction(tx -> tx.publish(new OrderPlaced(order, "chair", 7)));
 
         await().until(() -> ends.equals(List.of(new OrderRejected(order, "only 5 left"))));
     }
@@ -182,24 +183,24 @@ class SagaGuideTest {
         inventory();
         payment();
         bankIsOpen.set(false);
-        var orders = orders(orderSaga().local("notes", (s, tx) -> {
+        var tidings = orders(orderSaga().local("notes", (s, tx) -> {
             throw new IllegalStateException("never gets here");
         }));
-        orders.inTransaction(tx -> tx.publish(new OrderPlaced(order, "chair", 1)));
-        await().until(() -> orders.sagas().find("order", order.toString()) != null);
-        var id = requireNonNull(orders.sagas().find("order", order.toString())).id();
+        tidings.inTransaction(tx -> tx.publish(new OrderPlaced(order, "chair", 1)));
+        await().until(() -> tidings.sagas().find("order", order.toString()) != null);
+        var id = requireNonNull(tidings.sagas().find("order", order.toString())).id();
 
         // snippet: saga-cancel
-        orders.sagas().request(id, SagaRequest.CANCEL, "the customer changed her mind");
+        tidings.sagas().request(id, SagaRequest.CANCEL, "the customer changed her mind");
         // end
-        await().until(() -> status(orders) == SagaStatus.STUCK);
-        assertThat(requireNonNull(orders.sagas().find(id)).reason()).contains("the bank refuses the refund");
+        await().until(() -> status(tidings) == SagaStatus.STUCK);
+        assertThat(requireNonNull(tidings.sagas().find(id)).reason()).contains("the bank refuses the refund");
         bankIsOpen.set(true);
         // snippet: saga-resume
-        orders.sagas().request(id, SagaRequest.RESUME, "the bank was called");
+        tidings.sagas().request(id, SagaRequest.RESUME, "the bank was called");
         // end
 
-        await().until(() -> status(orders) == SagaStatus.CANCELLED);
+        await().until(() -> status(tidings) == SagaStatus.CANCELLED);
         assertThat(stock).isEqualTo(5);
     }
 

@@ -110,7 +110,7 @@ class RestoredShopTest {
 
     private static void repair(RestorableShop shop) throws Exception {
         var page = Files.readString(Checkout.file("docs", "operations", "failover.md"));
-        var commands = Pattern.compile("(?m)^ +tidings ([^#\\n]+)")
+        var commands = Pattern.compile("(?m)^\\$ tidings (audit$|repair .+)")
                 .matcher(page)
                 .results()
                 .map(each -> each.group(1).strip())
@@ -120,7 +120,7 @@ class RestoredShopTest {
         assertThat(advice.find()).as("the audit names queues").isTrue();
         var output = new StringBuilder();
         for (var command : commands.subList(1, commands.size())) {
-            var run = shop.operator().run(command.replace("QUEUE...", advice.group(1)));
+            var run = shop.operator().run(command.replace("billing", advice.group(1)));
             assertThat(run.exitCode()).as(run.output()).isZero();
             output.append(run.output());
         }

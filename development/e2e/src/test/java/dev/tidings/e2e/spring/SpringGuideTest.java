@@ -48,8 +48,10 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag("release-examples")
 class SpringGuideTest {
 
+    // snippet: spring-event
     @EventType("customer.registered")
     record CustomerRegistered(@Subject UUID customerId, String name) {}
+    // end
 
     @Test
     void a_request_publishes_an_event_that_a_method_handles(@TempDir Path directory) throws Exception {
