@@ -9,7 +9,7 @@ tidings:
       # The CRM sends bare JSON. It creates each customer once, so the customer's id can tell duplicates.
       type-from: header:__TypeId__
       id-from: field:id
-      once-per-subject: true
+      id-is-subject: true
       subject-from: header:kafka-key
       ordered: block
       concurrency: 1

@@ -270,8 +270,8 @@ public interface Subscription {
      * Says that other programs send only one message of each type for each subject, so that its subject may be its id.
      * Without it, Tidings reports such messages as {@code risky-setup}, because it skips the later ones as duplicates.
      */
-    default Subscription oncePerSubject() {
-        return QueueSubscription.from(this).oncePerSubject();
+    default Subscription idIsSubject() {
+        return QueueSubscription.from(this).idIsSubject();
     }
 
     /**

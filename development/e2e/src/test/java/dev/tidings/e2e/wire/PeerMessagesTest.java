@@ -211,8 +211,8 @@ class PeerMessagesTest {
                 .idFrom(field("user"))
                 .subjectFrom(field("user"));
 
-        assertThat(risksOf(start(same))).singleElement().asString().contains("once-per-subject");
-        assertThat(risksOf(start(same.oncePerSubject()))).isEmpty();
+        assertThat(risksOf(start(same))).singleElement().asString().contains("id-is-subject");
+        assertThat(risksOf(start(same.idIsSubject()))).isEmpty();
     }
 
     private static List<String> risksOf(Tidings tidings) {

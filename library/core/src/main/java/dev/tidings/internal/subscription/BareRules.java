@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param isAlways whether attributes in headers are ignored
  * @param isTolerant whether bare messages may lack the id and the subject that the subscription needs
  * @param inherited the classes that have only the handler of a parent
- * @param isOncePerSubject whether the subject of another program's message may be its id
+ * @param isIdSubject whether the subject of another program's message may be its id
  */
 public record BareRules(
         @Nullable Place type,
@@ -33,7 +33,7 @@ public record BareRules(
         boolean isAlways,
         boolean isTolerant,
         Set<Class<?>> inherited,
-        boolean isOncePerSubject) {
+        boolean isIdSubject) {
 
     public static final BareRules NONE = new BareRules(null, null, null, Map.of(), false, false, Set.of(), false);
 
@@ -52,31 +52,17 @@ public record BareRules(
 
     public BareRules type(Place place) {
         return new BareRules(
-                requireNonNull(place, "place"),
-                id,
-                subject,
-                sources,
-                isAlways,
-                isTolerant,
-                inherited,
-                isOncePerSubject);
+                requireNonNull(place, "place"), id, subject, sources, isAlways, isTolerant, inherited, isIdSubject);
     }
 
     public BareRules id(Place place) {
         return new BareRules(
-                type,
-                requireNonNull(place, "place"),
-                subject,
-                sources,
-                isAlways,
-                isTolerant,
-                inherited,
-                isOncePerSubject);
+                type, requireNonNull(place, "place"), subject, sources, isAlways, isTolerant, inherited, isIdSubject);
     }
 
     public BareRules subject(Place place) {
         return new BareRules(
-                type, id, requireNonNull(place, "place"), sources, isAlways, isTolerant, inherited, isOncePerSubject);
+                type, id, requireNonNull(place, "place"), sources, isAlways, isTolerant, inherited, isIdSubject);
     }
 
     public BareRules source(URI source, Class<?>... types) {
@@ -85,7 +71,7 @@ public record BareRules(
         var more = new LinkedHashMap<>(sources);
         if (types.length == 0) more.put(Object.class, source);
         for (var each : types) more.putLast(each, source);
-        return new BareRules(type, id, subject, more, isAlways, isTolerant, inherited, isOncePerSubject);
+        return new BareRules(type, id, subject, more, isAlways, isTolerant, inherited, isIdSubject);
     }
 
     /** Returns whether a foreign record may get its position as its id. Tombstones and types without a class do. */
@@ -96,16 +82,16 @@ public record BareRules(
     }
 
     public BareRules always() {
-        return new BareRules(type, id, subject, sources, true, isTolerant, inherited, isOncePerSubject);
+        return new BareRules(type, id, subject, sources, true, isTolerant, inherited, isIdSubject);
     }
 
-    public BareRules oncePerSubject() {
+    public BareRules idIsSubject() {
         return new BareRules(type, id, subject, sources, isAlways, isTolerant, inherited, true);
     }
 
     /** Returns whether the subscription reads no bare messages. */
     public boolean areNone() {
-        return equals(NONE) || equals(NONE.oncePerSubject());
+        return equals(NONE) || equals(NONE.idIsSubject());
     }
 
     /** Gives a subtype the source of its parent, unless it has its own. */
@@ -115,7 +101,7 @@ public record BareRules(
         if (sources.containsKey(parent)) more.putIfAbsent(subtype, sources.get(parent));
         var classes = new HashSet<>(inherited);
         classes.add(subtype);
-        return new BareRules(type, id, subject, more, isAlways, isTolerant, Set.copyOf(classes), isOncePerSubject);
+        return new BareRules(type, id, subject, more, isAlways, isTolerant, Set.copyOf(classes), isIdSubject);
     }
 
     /** @throws ConfigurationException if one value names two of the types */
@@ -146,7 +132,7 @@ public record BareRules(
                 isAlways || other.isAlways,
                 isTolerant && other.isTolerant,
                 inherited,
-                isOncePerSubject || other.isOncePerSubject);
+                isIdSubject || other.isIdSubject);
     }
 
     private static <T> @Nullable T either(@Nullable T one, @Nullable T other, String setting, String queue) {

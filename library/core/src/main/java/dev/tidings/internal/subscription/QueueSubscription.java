@@ -285,8 +285,8 @@ public final class QueueSubscription implements Subscription {
     }
 
     @Override
-    public QueueSubscription oncePerSubject() {
-        return with(settings.bare(bareRules().oncePerSubject()));
+    public QueueSubscription idIsSubject() {
+        return with(settings.bare(bareRules().idIsSubject()));
     }
 
     public BareRules bareRules() {

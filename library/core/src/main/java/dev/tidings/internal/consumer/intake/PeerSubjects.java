@@ -46,7 +46,7 @@ public final class PeerSubjects {
     private static final String ADVICE =
             " So only the first message of each subject takes effect, and the later ones are"
                     + " skipped as duplicates. Take the id from a value that is unique for each message. If each subject has only"
-                    + " one message of a type, add oncePerSubject() or the property once-per-subject.";
+                    + " one message of a type, add idIsSubject() or the property id-is-subject.";
 
     private final String queue;
     private final boolean isOrdered;
@@ -69,10 +69,7 @@ public final class PeerSubjects {
         var subjects = new PeerSubjects(
                 subscription.queue(),
                 subscription.isOrdered(),
-                subscription.isOnce()
-                        && !subscription.isBroadcast()
-                        && !subscription.isOwn()
-                        && !rules.isOncePerSubject());
+                subscription.isOnce() && !subscription.isBroadcast() && !subscription.isOwn() && !rules.isIdSubject());
         subjects.hasOnePlace =
                 subjects.watchesIds && rules.id() != null && rules.id().equals(rules.subject());
         subjects.troubles().forEach(subjects::warn);

@@ -71,7 +71,7 @@ public final class SubscriptionProperties {
     private boolean alwaysBare = false;
 
     /** Whether each type comes only once for each subject, so that the subject may be the id. Default: false. */
-    private boolean oncePerSubject = false;
+    private boolean idIsSubject = false;
 
     /** Attempts after a failure, and the delays between them. */
     private Retry retry = new Retry();
@@ -218,12 +218,12 @@ public final class SubscriptionProperties {
     }
 
     /** Whether each type comes only once for each subject, so that the subject may be the id. Default: false. */
-    public boolean isOncePerSubject() {
-        return oncePerSubject;
+    public boolean isIdIsSubject() {
+        return idIsSubject;
     }
 
-    public void setOncePerSubject(boolean oncePerSubject) {
-        this.oncePerSubject = oncePerSubject;
+    public void setIdIsSubject(boolean idIsSubject) {
+        this.idIsSubject = idIsSubject;
     }
 
     /** Attempts after a failure, and the delays between them. */

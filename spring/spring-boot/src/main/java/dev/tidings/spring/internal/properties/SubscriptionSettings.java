@@ -161,10 +161,10 @@ public record SubscriptionSettings(Map<String, String> values, boolean isSlice) 
                 return bool(key, value) ? subscription.alwaysBare() : subscription;
             }
         },
-        ONCE_PER_SUBJECT("once-per-subject") {
+        ID_IS_SUBJECT("id-is-subject") {
             @Override
             Subscription apply(Subscription subscription, String key, String value) {
-                return bool(key, value) ? subscription.oncePerSubject() : subscription;
+                return bool(key, value) ? subscription.idIsSubject() : subscription;
             }
         },
         ID_FROM("id-from") {
