@@ -100,10 +100,13 @@ class ReadmeExampleTest {
         }
 
         // snippet: ten-lines-in-spring
+        @EventType("user.created")
+        record UserCreated(UUID userId, String name) {}
+
         @Transactional
         void register(User user) {
             users.insert(user);
-            publisher.publish(new UserCreated(user.id(), user.email(), user.name()));
+            publisher.publish(new UserCreated(user.id(), user.name())); // an injected bean
         }
 
         @Subscribe(queue = "billing.users.queue")

@@ -85,7 +85,7 @@ class FirstPagesTest {
 
         @Transactional
         public void move(UUID id, String city) {
-            // The lock comes first. A second transaction for this customer waits here until this one has committed.
+            // A second transaction for this customer waits here for the commit of this one.
             jdbc.sql("select id from customer where id = ? for update")
                     .param(id)
                     .query(UUID.class)
