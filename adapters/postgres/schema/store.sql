@@ -134,7 +134,7 @@ as $$select 32$$;
 create function work_due(queue_schema text DEFAULT 'tidings_broker'::text)
     returns bigint
     language plpgsql stable
-    set search_path = tidings set jit = off
+    set search_path = tidings set enable_seqscan = off set jit = off
 as $$
 declare
     most constant int := 10000;

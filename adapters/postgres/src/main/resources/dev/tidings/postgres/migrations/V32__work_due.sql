@@ -15,7 +15,7 @@ create table operator_note (
 --
 -- queue_schema has the service's queues, if they are in PostgreSQL. Null leaves the queues out.
 create function work_due(queue_schema text default 'tidings_broker') returns bigint language plpgsql stable
-    set search_path from current set jit = off as $$
+    set search_path from current set enable_seqscan = off set jit = off as $$
 declare
     most constant int := 10000;
     -- A variable, because a comparison with a volatile function cannot use an index.
