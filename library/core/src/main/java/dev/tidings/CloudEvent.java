@@ -2,6 +2,7 @@ package dev.tidings;
 
 import static java.util.Objects.requireNonNull;
 
+import java.io.Serializable;
 import java.net.URI;
 import java.time.Instant;
 import java.util.AbstractMap;
@@ -43,9 +44,11 @@ record CloudEvent<T>(
      * The extensions of a delivered message. The headers are no component, because applications compare messages and write
      * them as JSON, and a header may hold a secret.
      */
-    static final class WithHeaders extends AbstractMap<String, String> {
+    static final class WithHeaders extends AbstractMap<String, String> implements Serializable {
 
-        private final Map<String, String> extensions;
+        private static final long serialVersionUID = 1;
+
+        private final transient Map<String, String> extensions;
         private final transient Map<String, Object> headers;
 
         WithHeaders(Map<String, String> extensions, Map<String, ?> headers) {
@@ -61,6 +64,11 @@ record CloudEvent<T>(
         @Override
         public Set<Entry<String, String>> entrySet() {
             return extensions.entrySet();
+        }
+
+        /** Programs serialize the extensions of a message, which is an ordinary map to them. */
+        private Object writeReplace() {
+            return Map.copyOf(extensions);
         }
     }
 
