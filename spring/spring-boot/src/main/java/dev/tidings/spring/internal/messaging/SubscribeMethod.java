@@ -65,6 +65,7 @@ public final class SubscribeMethod implements MethodHandler {
     private final boolean hasOwnTransactional;
     private final boolean takesList;
     private volatile @Nullable Object watched;
+    private volatile boolean hasRun;
 
     private SubscribeMethod(BeanFactory beans, String beanName, Class<?> beanClass, Method method) {
         this.beans = beans;
@@ -134,12 +135,17 @@ public final class SubscribeMethod implements MethodHandler {
     @Override
     @SuppressWarnings({"ReferenceEquality", "try"}) // equal proxies have their own advisors
     public void on(List<Message<Object>> messages, Transaction tx) throws Exception {
+        if (!hasRun) hasRun = true;
         var bean = beans.getBean(beanName);
         if (bean instanceof ScopedObject scoped) bean = scoped.getTargetObject();
         if (bean != watched) AspectWatch.addTo(bean, true);
         try (var unused = AspectWatch.Handling.begin(method, messages.size(), tx)) {
             invoke(bean, argumentsOf(messages, tx));
         }
+    }
+
+    boolean hasRun() {
+        return hasRun;
     }
 
     @SuppressWarnings("unchecked") // the constructor has checked the return type
@@ -273,7 +279,11 @@ public final class SubscribeMethod implements MethodHandler {
             if (Stream.of(method.getParameters()[i].getAnnotations())
                             .anyMatch(each ->
                                     each.annotationType().getSimpleName().matches("Headers?"))
-                    && !isMessage(i))
+                    && !isMessage(i)
+                    && arguments.stream()
+                                    .filter(each -> each != Argument.TRANSACTION)
+                                    .count()
+                            > 1)
                 throw invalid(
                         "has a parameter with @Header. Take a Message of the event instead, and call headers() on it");
             var type = messageType(i);

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.tidings.internal.transaction.OwnedTransaction;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +44,18 @@ public final class CacheUpdates extends StaticMethodMatcherPointcutAdvisor {
         var own = AopUtils.getMostSpecificMethod(method, type);
         return Modifier.isPublic(method.getModifiers())
                 && AnnotationUtils.isCandidateClass(type, UPDATES)
-                && UPDATES.stream()
-                        .anyMatch(each -> AnnotatedElementUtils.hasAnnotation(own, each)
-                                || AnnotatedElementUtils.hasAnnotation(own.getDeclaringClass(), each));
+                && (updatesAfterwards(own) || updatesAfterwards(own.getDeclaringClass()));
+    }
+
+    /** An eviction before the call is over when the transaction begins. */
+    private static boolean updatesAfterwards(AnnotatedElement place) {
+        var evict = AnnotatedElementUtils.findMergedAnnotation(place, CacheEvict.class);
+        var several = AnnotatedElementUtils.findMergedAnnotation(place, Caching.class);
+        return AnnotatedElementUtils.hasAnnotation(place, CachePut.class)
+                || (evict != null && !evict.beforeInvocation())
+                || (several != null
+                        && (several.put().length > 0
+                                || Stream.of(several.evict()).anyMatch(each -> !each.beforeInvocation())));
     }
 
     /** One call of such a method. It holds only its latest transaction, so that a long job delays no earlier one. */
