@@ -28,6 +28,7 @@ final class SharedLogins implements LoginStore {
 
     private final Services services;
     private final String token;
+    private final Role highest;
 
     /** @param service has the note */
     private record Claim(String service, Role role, String name) {}
@@ -36,7 +37,9 @@ final class SharedLogins implements LoginStore {
         T on(ConsoleNotes notes) throws SQLException;
     }
 
-    SharedLogins(Services services, String token) {
+    /** @param highest limits the logins that a console with a higher role has made */
+    SharedLogins(Services services, String token, Role highest) {
+        this.highest = highest;
         this.services = services;
         this.token = token;
     }
@@ -64,7 +67,7 @@ final class SharedLogins implements LoginStore {
     public @Nullable User user(String secret) {
         var claim = open(SESSION, secret);
         if (claim == null || !ask(claim, notes -> notes.read(noteOf(secret)) != null)) return null;
-        return new User(claim.name(), claim.role(), secret);
+        return new User(claim.name(), highest.includes(claim.role()) ? claim.role() : highest, secret);
     }
 
     @Override

@@ -216,7 +216,7 @@ public final class StandaloneConsole implements AutoCloseable {
 
         private LoginStore logins() {
             return sharesLogins
-                    ? new SharedLogins(context.services(), requireNonNull(token))
+                    ? new SharedLogins(context.services(), requireNonNull(token), role)
                     : new Logins(context.clock());
         }
 

@@ -66,6 +66,17 @@ class ReplicasTest {
     }
 
     @Test
+    void a_login_has_at_most_the_role_of_the_console_that_serves_it(TestConsole console) throws Exception {
+        var before = start(TestConsole.TOKEN, console.database());
+        var zoe = logIn(before, before.loginLink("Zoë", Role.OPERATOR));
+
+        var after = start(TestConsole.TOKEN, Role.VIEWER, console.database());
+
+        assertThat(zoe.at(local(after)).page("activity").select(".account-who").text())
+                .isEqualTo("Zoë viewer");
+    }
+
+    @Test
     void a_login_needs_the_token_and_not_only_its_row(TestConsole console) throws Exception {
         var own = start(TestConsole.TOKEN, console.database());
         var link = start("another-" + TestConsole.TOKEN, console.database()).loginLink("eve", Role.OPERATOR);
@@ -174,6 +185,10 @@ class ReplicasTest {
     }
 
     private StandaloneConsole start(String token, TestDatabase... databases) throws Exception {
+        return start(token, Role.OPERATOR, databases);
+    }
+
+    private StandaloneConsole start(String token, Role role, TestDatabase... databases) throws Exception {
         var services = Services.builder(Duration.ofMinutes(2));
         for (var each : databases)
             services.database(each.url(), each.server().user(), each.server().password());
@@ -181,6 +196,7 @@ class ReplicasTest {
                 .port(0)
                 .publicAddress(URI.create("http://ops.example.org/"))
                 .token(token)
+                .role(role)
                 .shareLogins()
                 .start();
         replicas.add(replica);
