@@ -26,7 +26,7 @@
             <td class="nowrap">@template.ui.time(view = view, at = type.missedAt())</td>
             @if(view.mayOperate())
               <td class="end">@if(type.needsPerson())<div class="actions">
-                @template.ui.confirm(view = view, id = id + "-send", action = "flow/unrouted/send", button = "Send again", style = "small", title = "Send " + Formats.plural(type.kept(), "event") + " again?", content = @`<p>Start their subscribers first.${type.aboutLost()}</p><p>${UnroutedEvents.ORDER}</p>${fields}`)
+                @template.ui.confirm(view = view, id = id + "-send", action = "flow/unrouted/send", button = "Send again", style = "small", title = "Send " + Formats.plural(type.kept(), "event") + " again?", content = @`<p>Start their subscribers first.${type.aboutLost()}</p><p>${UnroutedEvents.ORDER}</p>@template.ui.hidden(name = "outOfOrder", value = "true")${fields}`)
                 @template.ui.confirm(view = view, id = id + "-dismiss", action = "flow/unrouted/dismiss", button = "Dismiss", style = "small danger", whyRequired = true, title = "Does " + type.name() + " need no subscriber?", content = @`<p>This deletes the kept events, and later ones are only counted.</p>${fields}`)
               </div>@endif</td>
             @endif

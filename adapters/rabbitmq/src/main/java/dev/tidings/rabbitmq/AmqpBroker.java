@@ -51,7 +51,7 @@ final class AmqpBroker implements Broker {
     private final ReaderTags tags = new ReaderTags();
     private final Prefetches prefetches = new Prefetches();
     private final TopologyMode mode;
-    private final KnownTopology known = new KnownTopology(Environment.system());
+    private final KnownTopology known = new KnownTopology(Environment.system(), this::isRead);
     private final ExistingParts existing;
     private final @Nullable Integer priority;
     private final ConnectionSupervisor publishing;
@@ -149,6 +149,11 @@ final class AmqpBroker implements Broker {
         consumingSide.startIfWanted();
         consuming.nudge();
         return new Reading(consumer);
+    }
+
+    /** The broker tells only a consumer that its queue is deleted. A paused queue has none. */
+    private boolean isRead(String queue) {
+        return consumingSide.readers.stream().anyMatch(each -> each.queue().equals(queue));
     }
 
     private final class Reading implements Consumption {

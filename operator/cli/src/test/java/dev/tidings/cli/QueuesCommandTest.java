@@ -230,7 +230,9 @@ class QueuesCommandTest {
         assertEnds("queues clear-lost --schema tidings", 0, "Cleared reports: 1.");
         assertEnds("unrouted list", 0, "reaches nobody any more");
         assertEnds("unrouted send rung --schema tidings", 3, "after the newer events of their subjects");
-        assertEnds("unrouted send rung --yes", 0, "Back in the outbox: 1 event.");
+        execute("update tidings.outbox_route set reached_at = clock_timestamp()");
+        assertEnds("unrouted send rung --yes", 3, "add --out-of-order");
+        assertEnds("unrouted send rung --yes --out-of-order", 0, "Back in the outbox: 1 event.");
         assertEnds("unrouted dismiss rung", 2, "needs a reason");
         assertEnds("unrouted dismiss rung --because obsolete", 0, "Dismissed");
         assertEnds("unrouted list", 0, "needs no subscriber");

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ public final class KnownTopology {
     private static final String EMPTY = "the broker has lost its data";
 
     private final Environment environment;
+    private final Predicate<String> isWatched;
     private final Map<Part, Instant> seen = new HashMap<>();
     private final Set<Part> present = new HashSet<>();
     private final Set<Part> missedUnread = new HashSet<>();
@@ -64,7 +66,13 @@ public final class KnownTopology {
     private record Hold(long until, boolean isOutage, String reason) {}
 
     public KnownTopology(Environment environment) {
+        this(environment, queue -> true);
+    }
+
+    /** @param isWatched tells whether the adapter would notice now that a queue is deleted. It must not block */
+    public KnownTopology(Environment environment, Predicate<String> isWatched) {
         this.environment = environment;
+        this.isWatched = isWatched;
     }
 
     /** @param whenNews runs on the broker's thread, so it must not block */
@@ -207,7 +215,10 @@ public final class KnownTopology {
         var now = environment.now();
         var times = new HashMap<Part, Instant>();
         for (var part : present) {
-            boolean isRenewed = isConnected && part.kind() != Kind.BINDING; // no connection notices its removal
+            // No connection notices the removal of a binding.
+            boolean isRenewed = isConnected
+                    && part.kind() != Kind.BINDING
+                    && (part.kind() != Kind.QUEUE || isWatched.test(part.name()));
             times.put(part, seen.merge(part, now, (last, next) -> isRenewed ? next : last));
         }
         return times;

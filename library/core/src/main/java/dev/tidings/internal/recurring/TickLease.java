@@ -76,7 +76,12 @@ final class TickLease {
             try {
                 if (!environment.await(ended, RENEWED_EVERY) && !extend(false)) return;
             } catch (Exception e) {
-                log.debug("cannot renew the turn of a tick, name={}: {}", name, e.toString());
+                if (ended.getCount() > 0)
+                    log.warn(
+                            "cannot renew the turn of a tick, name={}; after {} s, another instance may begin a tick beside it: {}",
+                            name,
+                            LASTS.toSeconds(),
+                            e.toString());
             }
         }
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "unrouted",
         description = {
             "Shows the events that reach no queue, and sends or dismisses the kept ones.",
-            "Exit code 3: nothing has changed, because the type is unknown or --yes is missing."
+            "Exit code 3: nothing has changed, because the type is unknown, or --yes or --out-of-order is missing."
         },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "(list | send | dismiss | watch)",
@@ -136,6 +136,9 @@ public final class UnroutedCommand {
         @Option(names = "--yes", description = "Send them. Without it, the command only shows their number.")
         private boolean isConfirmed;
 
+        @Option(names = "--out-of-order", description = "Send them although newer events have already reached a queue.")
+        private boolean acceptsDisorder;
+
         Send(Store store) {
             super(store);
         }
@@ -146,6 +149,14 @@ public final class UnroutedCommand {
                 store.print("Kept: " + Sentences.count(state.kept(), "event") + "." + state.aboutLost() + " "
                         + UnroutedEvents.ORDER);
                 store.complain("→ Nothing has changed. To send them, add --yes.");
+                return Exit.NOT_SO;
+            }
+            if (state.isOvertaken() && !acceptsDisorder) {
+                store.print(
+                        "Newer events have already reached a queue. The kept ones are older. " + UnroutedEvents.ORDER);
+                store.complain(
+                        "→ Nothing has changed. If the order does not matter, add --out-of-order. With the archive,"
+                                + " repair the queue instead: that parks each overtaken event of an ordered queue.");
                 return Exit.NOT_SO;
             }
             long sent = events.send(type, store.who(), because);

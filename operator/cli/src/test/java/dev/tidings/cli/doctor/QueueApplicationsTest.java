@@ -114,6 +114,21 @@ class QueueApplicationsTest {
     }
 
     @Test
+    void an_alternate_exchange_is_named() throws Exception {
+        node.ctl("set_policy", "--apply-to", "exchanges", "spare", "^diverted", "{\"alternate-exchange\":\"rest\"}");
+        try (var mails = consuming("mail-service consuming", "diverted.queue")) {
+            mails.exchangeDeclare("diverted.events", "topic", true);
+            mails.queueBind("diverted.queue", "diverted.events", "a");
+
+            await().untilAsserted(
+                            () -> assertThat(doctor("--queue", "diverted.queue").findings("exchange-diverts"))
+                                    .singleElement()
+                                    .asString()
+                                    .contains("exchange diverted.events", "alternate exchange rest"));
+        }
+    }
+
+    @Test
     void a_policy_is_named_even_if_no_inbox_knows_its_queue() throws Exception {
         node.ctl("set_policy", "--apply-to", "queues", "brief", "^unlisted", "{\"message-ttl\":60000}");
         try (var foreign = consuming("other", "unlisted.foreign")) {

@@ -49,6 +49,7 @@ public final class UnroutedRoutes {
                 .query("service", "Only this service.")
                 .returns(TYPES);
         change(routes, "send", "Sends the kept events of a type again.", call -> count("sent", send(call)))
+                .field("outOfOrder", "boolean", "Send them although newer events have already reached a queue.")
                 .why()
                 .returns("{\"sent\": 20}");
         change(
@@ -86,7 +87,13 @@ public final class UnroutedRoutes {
     }
 
     private static long send(Call call) throws SQLException {
-        return eventsOf(call).send(call.text("type"), call.user().name(), call.why());
+        var events = eventsOf(call);
+        if (!call.flag("outOfOrder")
+                && events.named(call.text("type")).orElseThrow().isOvertaken())
+            throw Refusal.conflict(
+                    "Newer events have already reached a queue. The kept ones are older. " + UnroutedEvents.ORDER,
+                    "If the order does not matter, set outOfOrder.");
+        return events.send(call.text("type"), call.user().name(), call.why());
     }
 
     private static long dismiss(Call call) throws SQLException {

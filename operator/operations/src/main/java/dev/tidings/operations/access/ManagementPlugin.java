@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -18,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A client of RabbitMQ's management plug-in. It logs in as the broker's user. */
 public final class ManagementPlugin {
 
+    private static final String ALTERNATE = "alternate-exchange";
     private static final int OK = 200;
     private static final Set<Integer> REFUSALS = Set.of(401, 403);
     private static final int NOT_FOUND = 404;
@@ -77,6 +79,24 @@ public final class ManagementPlugin {
             bindings.add(new Topology.Binding(
                     each.path("source").asString(""), each.path("routing_key").asString(""), queue));
         return bindings;
+    }
+
+    /** Returns the exchanges that have an alternate exchange, each with the name of that one. */
+    public Map<String, String> alternateExchanges() throws UnreachableException {
+        var alternates = new TreeMap<String, String>();
+        JsonNode policies = null;
+        for (var exchange : ask("/api/exchanges/" + encoded(access.vhost()))) {
+            var alternate = exchange.path("arguments").path(ALTERNATE).asString("");
+            var policy = exchange.path("policy").asString("");
+            if (alternate.isEmpty() && !policy.isEmpty()) {
+                if (policies == null) policies = ask("/api/policies/" + encoded(access.vhost()));
+                for (var each : policies)
+                    if (each.path("name").asString("").equals(policy))
+                        alternate = each.path("definition").path(ALTERNATE).asString("");
+            }
+            if (!alternate.isEmpty()) alternates.put(exchange.path("name").asString(""), alternate);
+        }
+        return alternates;
     }
 
     /** Returns whether the pattern of a binding matches. A star stands for one word, a hash for any number of words. */

@@ -50,10 +50,16 @@ public final class QueuePolicies implements Check {
         var findings = new ArrayList<Finding>();
         int checked = 0;
         try {
+            var alternates = management.alternateExchanges();
             for (var name : names(management)) {
                 var queue = management.queue(name);
                 if (queue == null) continue;
                 findings.addAll(judge(name, queue));
+                if (!alternates.isEmpty())
+                    for (var binding : management.bindingsOf(name)) {
+                        var alternate = alternates.remove(binding.exchange());
+                        if (alternate != null) findings.add(diverts(binding.exchange(), alternate));
+                    }
                 checked++;
             }
         } catch (UnreachableException e) {
@@ -63,6 +69,16 @@ public final class QueuePolicies implements Check {
         return checked == 0
                 ? skipped("the doctor knows no queue that exists. To check one, add --queue NAME")
                 : List.of(Finding.note(CODE, about(), "no policy drops messages; queues checked: " + checked));
+    }
+
+    /** The broker then returns no message, so a publisher cannot tell that its subscriber is missing. */
+    private static Finding diverts(String exchange, String alternate) {
+        return Finding.warning(
+                "exchange-diverts",
+                "exchange " + exchange,
+                "messages without a queue go to the alternate exchange " + alternate
+                        + ", so Tidings neither keeps nor reports them, and commands do not wait",
+                "Remove alternate-exchange for this exchange, and look for such messages behind " + alternate + ".");
     }
 
     private List<Finding> skipped(String why) {

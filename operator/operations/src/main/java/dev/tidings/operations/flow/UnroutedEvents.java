@@ -8,6 +8,7 @@ import dev.tidings.operations.text.Sentences;
 import dev.tidings.postgres.internal.jdbc.SqlTimes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,8 @@ public record UnroutedEvents(Service service) {
     public static final String ORDER = "They arrive after the newer events of their subjects, also on an ordered queue."
             + " If a handler keeps the last value, it can end with an old one.";
 
+    private static final Duration KEPT_FOR = Duration.ofDays(7);
+
     private static final String MAY_READ =
             "select where has_table_privilege(to_regclass('{schema}.outbox_route'), 'select')";
 
@@ -30,7 +33,7 @@ public record UnroutedEvents(Service service) {
                every(is_reached) as is_reached, bool_or(is_dismissed) as is_dismissed,
                sum(missed) as missed, max(missed_at) as missed_at, max(reached_at) as reached_at,
                sum(kept) as kept, sum(lost) as lost,
-               (select min(u.kept_at) + interval '7 days' from {schema}.outbox_unrouted u where u.type = r.type) as expires_at
+               (select min(u.kept_at) + interval '168 hours' from {schema}.outbox_unrouted u where u.type = r.type) as expires_at
           from {schema}.outbox_route r
          where missed > 0 group by type order by sum(kept + lost) = 0, every(is_reached), type""";
 
@@ -68,6 +71,11 @@ public record UnroutedEvents(Service service) {
 
         public boolean needsPerson() {
             return kept + lost > 0;
+        }
+
+        /** Returns whether a queue has got events that are newer than the oldest kept one. */
+        public boolean isOvertaken() {
+            return reachedAt != null && expiresAt != null && reachedAt.isAfter(expiresAt.minus(KEPT_FOR));
         }
 
         public String state() {
