@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +46,9 @@ public final class ForeignMessage {
      * Returns a message whose body is its data: JSON, or the bytes for a {@link Codec}. If the body is a whole CloudEvent, its attributes win over those
      * that you give, because a broker gives each copy of an event a new id.
      *
-     * @param source a URI of up to 255 bytes that names the sender, such as {@code urn:billing}
-     * @param id 1 to 255 visible ASCII characters. Of the messages with the same source and id, only one takes effect
+     * @param source a URI that names the sender, such as {@code urn:billing}. The handler sees it with the type, as
+     *     {@code urn:billing#invoice.paid}. Both together may have 255 bytes
+     * @param id 1 to 255 visible ASCII characters. Of the messages with the same source, type and id, only one takes effect
      * @param type the name of an {@link EventType}, such as {@code invoice.paid}
      */
     public static ForeignMessage of(String source, @Nullable String id, @Nullable String type, byte[] body) {
@@ -105,6 +107,17 @@ public final class ForeignMessage {
         var more = new HashMap<>(headers);
         more.put(name, value);
         return new ForeignMessage(identity, body, subject, time, Map.copyOf(more));
+    }
+
+    /**
+     * Adds a header that is no text, such as the id of a schema. A {@link Codec} gets these bytes under this name.
+     *
+     * @param value null adds nothing
+     */
+    public ForeignMessage binaryHeader(String name, byte @Nullable [] value) {
+        return value == null
+                ? this
+                : header("tidings-bytes-" + name, Base64.getEncoder().encodeToString(value));
     }
 
     /** Omits the body: personal data must not reach a log. */

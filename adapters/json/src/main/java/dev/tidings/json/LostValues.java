@@ -6,6 +6,7 @@ import dev.tidings.Trouble;
 import dev.tidings.internal.trouble.TroubleKind;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,9 @@ final class LostValues {
 
     private final Map<Class<?>, Boolean> getsValues = new ConcurrentHashMap<>();
 
+    /** The classes that have got values, but later an envelope. */
+    private final Set<Class<?>> wrapped = ConcurrentHashMap.newKeySet();
+
     private record Member(Class<?> owner, String name) {}
 
     /** @param text has the remedy, and neither a value nor a key of a map */
@@ -74,14 +78,32 @@ final class LostValues {
     /** An envelope around the data has none of a class's names. So may one message, if all fields are optional. */
     private void watchForEmpty(Object event, @Nullable Object json) {
         var type = event.getClass();
-        if (Boolean.TRUE.equals(getsValues.get(type))) return;
         var fields = ClassField.of(type);
+        if (Boolean.TRUE.equals(getsValues.get(type))) {
+            if (isEnvelope(json, fields.keySet()) && !hasValueOfMessage(event) && wrapped.add(type))
+                log.warn("{}", getsNoValue(type));
+            return;
+        }
         if (fields.isEmpty() || valuesIn(json) == 0) return;
         if (!(json instanceof Map<?, ?> members)
                 || members.keySet().stream().anyMatch(fields::containsKey)
                 || reported.stream().anyMatch(property -> property.startsWith(type.getName() + "."))
                 || hasValueOfMessage(event)) getsValues.put(type, true);
         else if (getsValues.putIfAbsent(type, false) == null) log.warn("{}", getsNoValue(type));
+    }
+
+    /** Returns whether the names of a class are missing in an object, but stand in one of its members. */
+    private static boolean isEnvelope(@Nullable Object json, Set<String> names) {
+        return json instanceof Map<?, ?> members
+                && Collections.disjoint(members.keySet(), names)
+                && members.values().stream().anyMatch(each -> hasAnyOf(names, each));
+    }
+
+    private static boolean hasAnyOf(Set<String> names, @Nullable Object json) {
+        if (json instanceof String text) return names.stream().anyMatch(name -> text.contains('"' + name + '"'));
+        return json instanceof Map<?, ?> members
+                && (!Collections.disjoint(members.keySet(), names)
+                        || members.values().stream().anyMatch(each -> hasAnyOf(names, each)));
     }
 
     private boolean hasValueOfMessage(Object event) {
@@ -99,14 +121,14 @@ final class LostValues {
 
     private static String getsNoValue(Class<?> type) {
         return "Handlers get an empty " + type.getName() + ", because its messages have none of its fields."
-                + " If the data is inside an envelope, such as that of SNS, unwrap it";
+                + " If the data is inside an envelope, such as that of SNS or Debezium, unwrap it";
     }
 
     List<Trouble> troubles() {
         var ofFields = known.values().stream()
                 .map(loss -> TroubleKind.RISKY_SETUP.at(loss.field().toString(), 1, loss.text()));
         var ofClasses = getsValues.entrySet().stream()
-                .filter(each -> !each.getValue())
+                .filter(each -> !each.getValue() || wrapped.contains(each.getKey()))
                 .map(each -> TroubleKind.RISKY_SETUP.at(each.getKey().getName(), 1, getsNoValue(each.getKey())));
         return Stream.concat(ofFields, ofClasses).distinct().toList();
     }

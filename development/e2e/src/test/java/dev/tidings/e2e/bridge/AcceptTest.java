@@ -1,5 +1,6 @@
 package dev.tidings.e2e.bridge;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,8 +12,13 @@ import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.e2e.change.Transport;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.net.URI;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -59,7 +65,7 @@ class AcceptTest {
         await().until(() -> harbour.effects().contains(2) && !peer.confirmed.isEmpty());
         assertThat(harbour.effects()).containsExactly(0, 1, 2);
         assertThat(peer.numbers()).containsExactly(2);
-        assertThat(handled.getFirst().source()).hasToString(SOURCE);
+        assertThat(handled.getFirst().source()).hasToString(SOURCE + "#ship.loaded");
         assertThat(handled.getFirst().headers()).isNotEmpty();
         assertThat(JsonMapper.shared().writeValueAsString(handled.getFirst()))
                 .as("the JSON that an application writes of a message")
@@ -101,6 +107,58 @@ class AcceptTest {
 
         tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "3", "ship.moored", "{\"ship\":\"a\"}"));
         await().until(() -> !tidings.troubles().toString().contains("inside an envelope"));
+
+        var wrapped = "{\"schema\":{},\"payload\":{\"ship\":\"b\"}}";
+        tidings.accept(harbour.queue, ForeignMessage.of(SOURCE, "4", "ship.moored", wrapped));
+        await().until(() -> tidings.troubles().toString().contains("inside an envelope"));
+    }
+
+    @Test
+    void two_types_with_one_id_both_take_effect_once() {
+        var moored = new CopyOnWriteArrayList<Moored>();
+        var tidings = harbour.start(harbour.builder()
+                .event(EventClass.of(Moored.class, "ship.moored").exchange(harbour.name))
+                .subscribe(watching().on(Moored.class, (message, tx) -> moored.add(message.data()))));
+
+        tidings.accept(harbour.queue, loaded(0, 1));
+        for (int copy = 0; copy < 2; copy++)
+            tidings.accept(
+                    harbour.queue,
+                    ForeignMessage.of(SOURCE, "m0", "ship.moored", "{\"ship\":\"a\"}")
+                            .subject("ship-0"));
+        tidings.accept(harbour.queue, loaded(1, 1));
+
+        await().until(() -> harbour.effects().equals(List.of(0, 1)));
+        assertThat(moored).containsExactly(new Moored("a"));
+    }
+
+    @Test
+    void a_propagated_header_arrives_in_any_case_and_the_extensions_can_be_serialized() throws Exception {
+        var tidings = harbour.start(
+                harbour.builder().propagate("tenant", "x-tenant-id").subscribe(watching()));
+
+        tidings.accept(harbour.queue, loaded(0, 1).header("X-tenant-id", "acme"));
+
+        await().until(() -> !handled.isEmpty());
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(handled.getFirst().extensions());
+        }
+        try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+            assertThat(in.readObject()).isEqualTo(Map.of("tenant", "acme"));
+        }
+    }
+
+    @Test
+    void a_cloud_event_may_have_its_json_in_base64() {
+        var tidings = harbour.start(watching());
+        var data = Base64.getEncoder().encodeToString(Harbour.dataOf(0, 1).getBytes(UTF_8));
+
+        tidings.accept(harbour.queue, ForeignMessage.cloudEvent("""
+            {"specversion":"1.0","id":"e1","source":"urn:test:far","type":"ship.loaded",
+             "datacontenttype":"application/json","data_base64":"%s"}""".formatted(data)));
+
+        await().until(() -> harbour.effects().equals(List.of(0)));
     }
 
     @Test

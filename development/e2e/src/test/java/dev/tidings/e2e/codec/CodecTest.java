@@ -163,6 +163,33 @@ class CodecTest {
         depot.awaitEachOnceInOrder(2, 1);
     }
 
+    @Test
+    void an_accepted_message_keeps_the_bytes_of_its_headers() {
+        byte[] schema = {0, (byte) 131};
+        var seen = new CopyOnWriteArrayList<byte[]>();
+        var labels = EventClass.of(Label.class, "label.printed").codec(new Codec<Label>() {
+            @Override
+            public byte[] encode(Label label, String topic, Map<String, byte[]> headers) {
+                return new byte[0];
+            }
+
+            @Override
+            public Label decode(byte[] body, String topic, Map<String, byte[]> headers) {
+                seen.add(headers.getOrDefault("schema", new byte[0]));
+                return new Label(topic, "");
+            }
+        });
+        var tidings = depot.start(
+                depot.bare().event(labels).subscribe(depot.subscription().on(Label.class, (message, tx) -> {})));
+
+        tidings.accept(
+                depot.queue,
+                ForeignMessage.of("urn:a", "1", "label.printed", "x").binaryHeader("schema", schema));
+
+        await().until(() -> !seen.isEmpty());
+        assertThat(seen.getFirst()).isEqualTo(schema);
+    }
+
     @Nested
     class DeadLetters {
 

@@ -108,6 +108,21 @@ class KafkaPeerTest {
         depot.awaitEachOnceInOrder(1, 8);
     }
 
+    @Test
+    void a_record_is_not_taken_for_the_only_handled_type_if_its_topic_has_another() {
+        var scans = depot.subscription()
+                .on(
+                        Int32Value.class,
+                        (message, tx) -> depot.scans.add(message.data().getValue()));
+        var tidings = depot.start(depot.builder().subscribe(ofPeer(scans)));
+
+        send(new ByteArraySerializer(), "van-4", Int32Value.of(4).toByteArray());
+
+        assertThat(Depot.deadLetter(tidings).letter().failure().detail())
+                .contains("type-from: constant:parcel.scanned");
+        assertThat(depot.scans).isEmpty();
+    }
+
     private final Codec<Message> packed = Codec.of(event -> Any.pack(event).toByteArray(), body -> {
         var any = Any.parseFrom(body);
         return any.is(Int32Value.class) ? any.unpack(Int32Value.class) : any.unpack(StringValue.class);

@@ -154,7 +154,7 @@ public abstract sealed class Assembly permits WithStore, WithoutStore {
         var limits = blueprint.settings().limits();
         var tracing = blueprint.observers().tracing();
         return new Consumers.Parts(
-                broker, format, unitOfWork, exchanges, limits, listeners, counts, watch, tracing, environment);
+                broker, format, types, unitOfWork, exchanges, limits, listeners, counts, watch, tracing, environment);
     }
 
     ServiceDescription descriptionOf(List<Subscription> subscriptions) {

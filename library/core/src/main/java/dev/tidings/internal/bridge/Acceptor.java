@@ -46,7 +46,8 @@ public final class Acceptor {
         for (var each : subscriptions)
             if (!QueueSubscription.from(each).isOwn()) queues.put(each.queue(), QueueSubscription.from(each));
         this.readers = readers;
-        this.foreign = new ForeignFormat(parts.format(), parts.limits(), parts.environment());
+        this.foreign =
+                new ForeignFormat(parts.forwarders().source(), parts.format(), parts.limits(), parts.environment());
         this.unitOfWork = parts.unitOfWork();
         this.notes = parts.notes();
         this.forwarders = parts.forwarders();
@@ -62,16 +63,26 @@ public final class Acceptor {
             requireNonNull(OwnedTransaction.behind(tx)).publishEncoded(pending);
             return pending;
         });
-        notes.accepted(queue, String.valueOf(message.properties().appId()));
+        notes.accepted(queue, isBare(message, received) ? requireNonNull(received.source()) : sourceOf(message));
+    }
+
+    private static String sourceOf(IncomingMessage message) {
+        return String.valueOf(message.properties().appId());
+    }
+
+    /** A whole CloudEvent, and a message with the source of this service, keep their source as it is. */
+    private static boolean isBare(IncomingMessage message, Received received) {
+        var given = received.source();
+        return given != null
+                && (sourceOf(message).startsWith(given + "#")
+                        || (given.contains("#") && sourceOf(message).startsWith(given + "/")));
     }
 
     /** A queue gets the service's own events directly. A copy under another source would pass the inbox. */
     private void refuseEcho(IncomingMessage message, Received received) {
         var type = String.valueOf(message.properties().type());
-        var given = received.source();
-        if (given != null
-                && given.equals(message.properties().appId())
-                && forwarders.mayBeEcho(type, given)
+        if (isBare(message, received)
+                && forwarders.isOwn(type)
                 && readerOf(message.queue()).handled().types().named(type) != null)
             throw refusal(
                     message.queue(),

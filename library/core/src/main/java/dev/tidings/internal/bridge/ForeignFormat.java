@@ -19,6 +19,7 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.UnknownTypeException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.HashMap;
@@ -33,12 +34,13 @@ import org.jspecify.annotations.Nullable;
  * Checks a foreign message, and writes it as a CloudEvent in binary mode. So a malformed body keeps its id and its place
  * in the order, and becomes a dead letter like any other. Thread-safe.
  */
-record ForeignFormat(MessageFormat format, Limits limits, Environment environment) {
+record ForeignFormat(URI ownSource, MessageFormat format, Limits limits, Environment environment) {
 
     private static final MessageTypes NONE = MessageTypes.of(List.of());
     private static final String JSON = "application/json";
     private static final String SPEC_VERSION = "specversion";
     private static final String BASE_64 = "data_base64";
+    private static final String CONTENT_TYPE = "datacontenttype";
 
     /** An AMQP short string. */
     private static final int MOST_BYTES = 255;
@@ -59,7 +61,9 @@ record ForeignFormat(MessageFormat format, Limits limits, Environment environmen
             boolean isCloudEvent = fields.containsKey(SPEC_VERSION);
             var base64 = isCloudEvent ? fields.get(BASE_64) : null;
             var message = isCloudEvent ? fromBody(body, base64, received) : fromApplication(received);
-            boolean isCoded = isCloudEvent ? base64 != null : hasCodec.test(message.type());
+            boolean isCoded = isCloudEvent
+                    ? base64 != null && !fields.getOrDefault(CONTENT_TYPE, "").contains("json")
+                    : hasCodec.test(message.type());
             if (!isCloudEvent && !isCoded && received.body().length == 0)
                 throw new IllegalArgumentException("the body is empty. For an event without data, pass {}");
             var properties = propertiesOf(message, received).contentType(isCoded ? CodedBody.CONTENT_TYPE : JSON);
@@ -71,7 +75,7 @@ record ForeignFormat(MessageFormat format, Limits limits, Environment environmen
 
     private Map<String, String> fieldsOf(IncomingMessage body, Received received) {
         try {
-            return format.fields(body, Set.of(SPEC_VERSION, BASE_64));
+            return format.fields(body, Set.of(SPEC_VERSION, BASE_64, CONTENT_TYPE));
         } catch (InvalidMessageException e) {
             if (e.reason() == Reason.MALFORMED && received.source() != null) return Map.of();
             throw e;
@@ -114,8 +118,14 @@ record ForeignFormat(MessageFormat format, Limits limits, Environment environmen
             throw new IllegalArgumentException("it has no id, so a duplicate could not be detected");
         if (type == null) throw new IllegalArgumentException("it has no type");
         requireShort("type", type);
-        return completed(Message.builder(id, uriOf(source), type, received.body()), received)
+        return completed(Message.builder(id, withType(uriOf(source), type), type, received.body()), received)
                 .build();
+    }
+
+    /** Other programs often give a payment and its refund the same id. The inbox knows only the source and the id. */
+    private URI withType(URI source, String type) {
+        if (source.equals(ownSource)) return source; // a copy of an own event must stay a duplicate
+        return URI.create(source + (source.getRawFragment() == null ? "#" : "/") + URLEncoder.encode(type, UTF_8));
     }
 
     private Message.Builder<byte[]> completed(Message.Builder<byte[]> builder, Received received) {

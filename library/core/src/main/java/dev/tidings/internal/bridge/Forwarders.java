@@ -82,9 +82,13 @@ public final class Forwarders {
         if (event.source().equals(source) && types.named(event.type()) != null) ownTypes.add(event.type());
     }
 
-    /** Returns whether a message may be a copy of an event that this instance has forwarded, under another source. */
-    boolean mayBeEcho(String type, String givenSource) {
-        return ownTypes.contains(type) && !givenSource.equals(source.toString());
+    URI source() {
+        return source;
+    }
+
+    /** Returns whether this instance has forwarded own events of the type. */
+    boolean isOwn(String type) {
+        return ownTypes.contains(type);
     }
 
     /** A misspelt name would forward nothing, and no event would be missed anywhere. */

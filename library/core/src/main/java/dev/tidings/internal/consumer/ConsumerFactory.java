@@ -89,7 +89,7 @@ final class ConsumerFactory {
         var environment = parts.environment();
         var handled = subscription.handledTypes(parts.exchanges());
         var gates = gatesOf(subscription);
-        var bare = BareMessages.of(subscription, handled, subscription.bareRules(), parts.format(), environment);
+        var bare = BareMessages.of(subscription, handled, parts.types(), parts.format(), environment);
         var raw = RawMessages.of(queue, subscription.patterns(), parts.format());
         var records = new ForeignRecords(subscription.isOrdered());
         var subjects = PeerSubjects.of(subscription);

@@ -27,6 +27,7 @@ import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Topology;
 import dev.tidings.spi.monitoring.MessageTracing;
 import dev.tidings.spi.store.Answers;
@@ -70,6 +71,7 @@ public final class Consumers {
     public record Parts(
             Broker broker,
             MessageFormat format,
+            MessageTypes types,
             UnitOfWork unitOfWork,
             ExchangePast exchanges,
             Limits limits,

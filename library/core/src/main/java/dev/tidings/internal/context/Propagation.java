@@ -115,6 +115,7 @@ public final class Propagation {
         var extensions = new HashMap<>(message.extensions());
         headers.forEach((name, header) -> {
             var value = properties.headers().get(header);
+            if (value == null) value = inOtherCase(header, properties);
             if (value == null || extensions.containsKey(name)) return;
             var text = textOf(value);
             if (name.equals(Baggage.NAME)) putBaggage(extensions, text);
@@ -125,6 +126,15 @@ public final class Propagation {
                         "the header " + header + " is not a text of up to 1,024 characters without control characters");
         });
         return extensions.size() == message.extensions().size() ? message : with(message, extensions);
+    }
+
+    /** Servers and gateways of HTTP change the case of names. A value that is no extension belongs to somebody else. */
+    private static @Nullable String inOtherCase(String header, MessageProperties properties) {
+        for (var each : properties.headers().entrySet()) {
+            var text = each.getKey().equalsIgnoreCase(header) ? textOf(each.getValue()) : null;
+            if (text != null && AttributeRules.isExtensionValue(text)) return text;
+        }
+        return null;
     }
 
     private static void putBaggage(Map<String, String> extensions, @Nullable String header) {

@@ -13,6 +13,7 @@ import dev.tidings.internal.subscription.BareTypes;
 import dev.tidings.internal.subscription.HandledTypes;
 import dev.tidings.internal.subscription.Lookup;
 import dev.tidings.internal.subscription.Lookup.Kind;
+import dev.tidings.internal.subscription.QueueSubscription;
 import dev.tidings.internal.subscription.Route;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Environment;
@@ -21,6 +22,7 @@ import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.MessageType;
+import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.store.Claimed;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -54,6 +56,7 @@ public final class BareMessages {
     private final Map<String, URI> sources;
     private final boolean isAlways;
     private final boolean hasCodecs;
+    private final List<MessageType> unhandledCoded;
     private final HandledTypes handled;
     private final BareTypes types;
     private final Set<String> paths = new HashSet<>(Set.of(SPEC_VERSION));
@@ -63,11 +66,15 @@ public final class BareMessages {
     private final AtomicBoolean hasSeenOtherType = new AtomicBoolean();
 
     private BareMessages(
-            Subscription subscription,
+            QueueSubscription subscription,
             HandledTypes handled,
-            BareRules rules,
+            MessageTypes ofService,
             MessageFormat format,
             Environment environment) {
+        var rules = subscription.bareRules();
+        this.unhandledCoded = ofService.all().stream()
+                .filter(each -> each.codec() != null && handled.types().named(each.name()) == null)
+                .toList();
         this.subscription = subscription;
         this.type = Lookup.of(requireNonNull(rules.type()));
         this.isAlways = rules.isAlways();
@@ -89,18 +96,19 @@ public final class BareMessages {
      * @throws ConfigurationException if the subscription promises a guarantee that its rules cannot keep
      */
     public static @Nullable BareMessages of(
-            Subscription subscription,
+            QueueSubscription subscription,
             HandledTypes handled,
-            BareRules rules,
+            MessageTypes ofService,
             MessageFormat format,
             Environment environment) {
+        var rules = subscription.bareRules();
         if (rules.areNone()) return null;
         if (rules.type() == null)
             throw refusal(
                     subscription,
                     "alwaysBare, idFrom, subjectFrom and assumeSource apply only to bare messages. Say where their type is, with"
                             + " typeFrom(…) or the property type-from.");
-        var bare = new BareMessages(subscription, handled, rules, format, environment);
+        var bare = new BareMessages(subscription, handled, ofService, format, environment);
         if (!rules.isTolerant()) bare.requireGuarantees();
         // A format that cannot read fields refuses now, and not at the first message.
         format.fields(
@@ -238,12 +246,25 @@ public final class BareMessages {
     }
 
     private String typeOf(IncomingMessage incoming, Map<String, String> fields) {
-        if (isTypeByTopic(incoming)) return types.nameOnTopic(Route.of(incoming));
+        if (isTypeByTopic(incoming)) return onlyTypeOn(Route.of(incoming));
         var value = type.in(incoming, fields);
         var name = value == null ? null : types.nameOf(value, incoming);
         if (name == null || name.length() > LONGEST_TYPE)
             throw invalid("the type is missing: " + type + " has no text of 1 to " + LONGEST_TYPE
                     + " characters. Correct the publisher, or typeFrom(…) of the subscription");
+        return name;
+    }
+
+    /** Protobuf reads the bytes of one class as those of another, so a type without a handler counts too. */
+    private String onlyTypeOn(Route topic) {
+        var name = types.nameOnTopic(topic);
+        var found = handled.types().named(name);
+        if (found == null || found.codec() == null || found.routingKey().equals("#")) return name;
+        for (var other : unhandledCoded)
+            if (other.exchanges().contains(topic.exchange()))
+                throw invalid("the record has no routing key, and its topic has the types " + name + " and "
+                        + other.name() + ". Take the type from a header, with typeFrom(…) or the property type-from."
+                        + " If other programs send only the first, write type-from: constant:" + name);
         return name;
     }
 

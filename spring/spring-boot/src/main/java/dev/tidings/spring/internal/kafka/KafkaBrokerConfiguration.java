@@ -2,10 +2,12 @@ package dev.tidings.spring.internal.kafka;
 
 import dev.tidings.spi.Broker;
 import dev.tidings.spring.internal.messaging.Declarations;
+import dev.tidings.spring.internal.messaging.EventClasses;
 import dev.tidings.spring.internal.properties.ForwardProperties;
 import dev.tidings.spring.internal.properties.InvalidPropertyException;
 import dev.tidings.spring.internal.properties.SubscriptionSettings;
 import dev.tidings.spring.internal.properties.TidingsProperties;
+import dev.tidings.spring.internal.properties.TidingsProperties.BrokerType;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -58,6 +60,12 @@ public class KafkaBrokerConfiguration {
     /** Returns a client for the forwarders of a service on another transport. */
     public static Broker ofSink(TidingsProperties properties, ApplicationContext context) {
         requireAdapter(ForwardProperties.KEY, "has an entry to kafka", context);
+        var topics = properties.forward().stream()
+                .filter(each -> each.to() == BrokerType.KAFKA)
+                .map(each -> String.valueOf(each.exchange()))
+                .toList();
+        SpringKafkaDifferences.warnOfKeys(
+                topics, context.getBean(EventClasses.class).types(), context.getEnvironment());
         return KafkaSettings.builder(properties, context).build();
     }
 

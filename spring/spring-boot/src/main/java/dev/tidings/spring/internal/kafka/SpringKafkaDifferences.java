@@ -31,10 +31,15 @@ final class SpringKafkaDifferences {
 
     /** Tidings does not follow the serializer, because it may be meant for other topics, and keys in use would move. */
     static void warnOfKeys(MessageTypes eventClasses, Environment environment) {
-        var keyType = KEY_TYPES.get(environment.getProperty(SERIALIZER, "").strip());
-        if (keyType == null) return;
         var topics = new TreeSet<String>();
         for (var type : eventClasses.all()) if (type.isBound()) topics.addAll(type.exchanges());
+        warnOfKeys(topics, eventClasses, environment);
+    }
+
+    static void warnOfKeys(Collection<String> written, MessageTypes eventClasses, Environment environment) {
+        var keyType = KEY_TYPES.get(environment.getProperty(SERIALIZER, "").strip());
+        if (keyType == null) return;
+        var topics = new TreeSet<>(written);
         for (var type : eventClasses.all())
             if (type.headers().containsKey(KEY_TYPE)) type.exchanges().forEach(topics::remove);
         if (!topics.isEmpty())
