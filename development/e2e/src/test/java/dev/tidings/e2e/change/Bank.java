@@ -89,11 +89,15 @@ final class Bank implements AfterEachCallback {
         return started(builder.source("urn:test:bank").store(PostgresStore.of(pool, name)));
     }
 
-    Tidings.Builder builder() {
+    Tidings.Builder withoutEvents() {
         return Tidings.builder()
                 .startTimeout(Patience.OF_CONTRACTS)
                 .broker(transport.connect(pool, name))
-                .format(CloudEventsJson.format())
+                .format(CloudEventsJson.format());
+    }
+
+    Tidings.Builder builder() {
+        return withoutEvents()
                 .event(EventClass.of(Paid.class, "bank.paid").exchange(name).subject(Paid::account))
                 .event(EventClass.of(Refunded.class, "bank.refunded")
                         .exchange(name)

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.tidings.EventClass;
 import dev.tidings.Publisher;
 import dev.tidings.Tidings;
 import dev.tidings.e2e.change.Bank.Paid;
@@ -31,6 +32,8 @@ import org.slf4j.LoggerFactory;
 class UnroutedEventsTest {
 
     private static final Leftovers.Consent DISCARDS = new Leftovers.Consent("ada", "by mistake", true);
+
+    public record Moved(int number) {}
 
     abstract static class Cases {
 
@@ -95,6 +98,23 @@ class UnroutedEventsTest {
             await().untilAsserted(
                             () -> assertThat(bank.bookings().stream().skip(2)).isEqualTo(range(1, 22)));
             await().untilAsserted(() -> assertThat(fourth.troubles()).isEmpty());
+        }
+
+        @Test
+        void events_are_kept_if_only_their_publisher_has_changed_their_route() {
+            var first = bank.start(bank.on("a", Paid.class, Refunded.class));
+            first.inTransaction(tx -> tx.publish(new Refunded("ada", 0)));
+            await().until(() -> bank.count("outbox_route where reached_at is not null") == 1);
+            first.close();
+            var moved = EventClass.of(Moved.class, "bank.refunded")
+                    .exchange(bank.name)
+                    .routingKey("refunds");
+            var second = bank.start(bank.withoutEvents().event(moved));
+
+            second.inTransaction(tx -> tx.publish(new Moved(1)));
+
+            awaitKept(1);
+            Bank.awaitTrouble(second, "events-unrouted");
         }
 
         @Test

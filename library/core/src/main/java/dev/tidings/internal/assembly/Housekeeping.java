@@ -192,6 +192,7 @@ final class Housekeeping {
         parts.relay().addChoresTo(housekeeper);
         parts.forwarders().addChoresTo(housekeeper, store::retries);
         parts.relay().routes().ignoreBroadcastsAmong(description.queues());
+        parts.relay().routes().noteOnlyRoutesOf(instance.types);
         var routes = new RouteKeeper(parts.relay().routes(), environment);
         routes.addTo(housekeeper);
         instance.messaging.reportVerdictsTo(routes::sentDirectly);

@@ -30,6 +30,9 @@ public interface RouteRecords {
     /** Returns for each address whether its events must be kept if no queue takes them. */
     List<Boolean> report(List<News> news) throws SQLException;
 
+    /** Lets an unknown address count as reached if its type has reached a queue by another one. */
+    default void inherit(Address address) throws SQLException {}
+
     /** Keeps events of reported addresses, as far as the store has room. A copy of a kept event is skipped. */
     void keep(List<Unrouted> events) throws SQLException;
 

@@ -13,6 +13,7 @@ import dev.tidings.internal.text.KeyPattern;
 import dev.tidings.internal.text.LogText;
 import dev.tidings.spi.Broker;
 import dev.tidings.spi.Environment;
+import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.PublishOutcome;
 import dev.tidings.spi.store.PendingMessage;
 import dev.tidings.spi.store.ServiceRecords;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +45,9 @@ public final class RouteWatch {
     private final Map<Address, RouteState> routes = new ConcurrentHashMap<>();
     private final Map<String, Integer> keysOfType = new ConcurrentHashMap<>();
     private final Set<String> loggedTypes = ConcurrentHashMap.newKeySet();
+    private final Set<Address> dropped = ConcurrentHashMap.newKeySet();
     private volatile List<ServiceRecords.Binding> ownBroadcasts = List.of();
+    private volatile Set<Address> onlyRoutes = Set.of();
     private volatile Runnable whenNews = () -> {};
 
     /** @param records null if no store keeps them. Such events are then only logged */
@@ -59,6 +63,15 @@ public final class RouteWatch {
                 .filter(queue -> !queue.isLasting())
                 .flatMap(queue -> queue.bindings().stream())
                 .toList();
+    }
+
+    /** If a type has only one route, and the store does not know it, a deployment has changed the route. */
+    public void noteOnlyRoutesOf(MessageTypes types) {
+        onlyRoutes = types.all().stream()
+                .filter(type -> type.isBound() && type.exchanges().size() == 1)
+                .map(type -> new Address(type.name(), type.exchange(), type.routingKey()))
+                .filter(address -> !address.routingKey().equals(RouteRecords.OTHER_KEYS))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     void whenNews(Runnable whenNews) {
@@ -83,7 +96,10 @@ public final class RouteWatch {
         if (reach == Reach.UNKNOWN || isOwnBroadcast(pending)) return false;
         var route = routeOf(pending);
         if (reach == Reach.QUEUE) {
-            if (route.reached()) whenNews.run();
+            if (route.reached()) {
+                whenNews.run();
+                warnOfEarlierOnes(route.address);
+            }
             return false;
         }
         if (records != null && !route.drops(environment.nanoTime())) return true;
@@ -126,8 +142,9 @@ public final class RouteWatch {
                 route.reached();
                 continue;
             }
+            boolean isFirst = asked.add(route);
+            if (isFirst && !route.hasReached() && onlyRoutes.contains(route.address)) records.inherit(route.address);
             route.missed();
-            asked.add(route);
             missed.add(new Unrouted(route.address, event));
         }
         var kept = report(asked);
@@ -189,9 +206,19 @@ public final class RouteWatch {
                     fate);
     }
 
+    /** At a first deployment, the publisher often starts before its subscriber. */
+    private void warnOfEarlierOnes(Address address) {
+        if (dropped.remove(address))
+            log.warn(
+                    "type has a subscriber now, but its earlier events were dropped, type={}; tidings unrouted list counts"
+                            + " them. To let such events wait, set subscribers = REQUIRED on the event",
+                    address.type());
+    }
+
     /** That is no error, but often a forgotten handler. A log often has only readers without Tidings. */
     private void logFirst(RouteState route) {
         var address = route.address;
+        if (!routing.isLog() && !address.routingKey().equals(RouteRecords.OTHER_KEYS)) dropped.add(address);
         if (!routing.isLog() && loggedTypes.add(address.type()))
             log.info(
                     "event reached no queue, type={} exchange={}; such events are dropped until a subscriber has"

@@ -21,6 +21,24 @@ record PostgresRoutes(Database database, Schema schema) implements RouteRecords 
     private static final String KEEP = "select {schema}.outbox_unrouted_keep(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String UPKEEP = "select {schema}.outbox_routes_upkeep()";
 
+    private static final String INHERIT = """
+        insert into {schema}.outbox_route (type, exchange, routing_key, reached_at, is_reached)
+        select type, ?, ?, max(reached_at), false from {schema}.outbox_route
+         where type = ? and reached_at is not null and not is_dismissed group by type
+            on conflict do nothing""";
+
+    @Override
+    public void inherit(Address address) throws SQLException {
+        database.call(connection -> {
+            try (var statement = connection.prepareStatement(schema.in(INHERIT))) {
+                statement.setString(1, address.exchange());
+                statement.setString(2, address.routingKey());
+                statement.setString(3, address.type());
+                return statement.executeUpdate();
+            }
+        });
+    }
+
     @Override
     public List<Boolean> report(List<News> news) throws SQLException {
         var rows = JsonNodeFactory.instance.arrayNode();
