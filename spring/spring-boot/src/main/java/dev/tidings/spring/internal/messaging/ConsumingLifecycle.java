@@ -2,12 +2,11 @@ package dev.tidings.spring.internal.messaging;
 
 import dev.tidings.Subscription;
 import dev.tidings.Tidings;
-import java.util.stream.Stream;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.ApplicationRunner;
-import org.springframework.boot.CommandLineRunner;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
@@ -15,7 +14,7 @@ import org.springframework.context.SmartLifecycle;
  * The lifecycle of Tidings: starts last and stops consuming first. So handlers still have database and broker, and late
  * HTTP requests can still publish. Closing the {@link Tidings} bean stops the rest.
  */
-public final class ConsumingLifecycle implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent> {
+public final class ConsumingLifecycle implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<?>> {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
 
@@ -23,6 +22,7 @@ public final class ConsumingLifecycle implements SmartLifecycle, ApplicationList
     private final SubscribeMethods methods;
     private volatile boolean running;
     private volatile boolean stopped;
+    private volatile boolean wasReady;
 
     public ConsumingLifecycle(Tidings tidings, SubscribeMethods methods) {
         this.tidings = tidings;
@@ -41,19 +41,19 @@ public final class ConsumingLifecycle implements SmartLifecycle, ApplicationList
         running = true;
     }
 
-    /** Handlers cannot wait for the runners, because a runner may wait for a handler. */
+    /** Handlers cannot wait for the application's work at the start, because that work may wait for a handler. */
     @Override
-    public void onApplicationEvent(ApplicationReadyEvent event) {
-        var runners = Stream.<Class<?>>of(ApplicationRunner.class, CommandLineRunner.class)
-                .flatMap(type -> Stream.of(methods.beans().getBeanNamesForType(type, true, false)))
-                .toList();
+    public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+        if (!event.getState().equals(ReadinessState.ACCEPTING_TRAFFIC) || wasReady) return;
+        wasReady = true;
         var early = methods.all().stream().filter(SubscribeMethod::hasRun).toList();
-        if (!runners.isEmpty() && !early.isEmpty())
+        var work = early.isEmpty() ? List.of() : methods.startupWork();
+        if (!work.isEmpty())
             log.warn(
-                    "handlers have run before the runners had ended, handlers={} runners={}; if a runner loads something"
-                            + " that a handler needs, load it in a @PostConstruct method instead",
+                    "handlers have run before the work at the start had ended, handlers={} work={}; if that work loads"
+                            + " something that a handler needs, load it in a @PostConstruct method instead",
                     early,
-                    runners);
+                    work);
     }
 
     @Override

@@ -15,18 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.CommandLineRunner;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.event.EventListener;
 
 @Tag("faults")
 @ExtendWith(OutputCaptureExtension.class)
 class EarlyHandlersTest {
 
-    private static final String WARNING = "handlers have run before the runners had ended";
+    private static final String WARNING = "handlers have run before the work at the start had ended";
 
     @RegisterExtension
     static final Database database = new Database();
@@ -42,6 +44,9 @@ class EarlyHandlersTest {
     static class Gauge {
         volatile int height;
 
+        @EventListener(ApplicationReadyEvent.class)
+        void calibrate() {}
+
         @Subscribe(queue = "gauge")
         void on(@Header Tide tide) {
             height = tide.height;
@@ -49,7 +54,7 @@ class EarlyHandlersTest {
     }
 
     @Test
-    void a_handler_that_has_run_before_the_end_of_the_runners_is_named(CapturedOutput output) {
+    void a_handler_that_has_run_before_the_end_of_the_start_is_named(CapturedOutput output) {
         var bare = new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(TidingsAutoConfiguration.class))
                 .withPropertyValues(
@@ -58,17 +63,14 @@ class EarlyHandlersTest {
                 .withBean("loadTables", CommandLineRunner.class, () -> arguments -> {})
                 .withBean(Gauge.class);
         database.under(bare, 10).run(context -> {
-            var ready = new ApplicationReadyEvent(new SpringApplication(), new String[0], context, null);
-            context.publishEvent(ready);
-            assertThat(output).doesNotContain(WARNING);
             var tide = new Tide();
             tide.height = 3;
             context.getBean(Tidings.class).inTransaction(tx -> tx.publish(tide));
             await().until(() -> context.getBean(Gauge.class).height == 3);
 
-            context.publishEvent(ready);
+            AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
 
-            assertThat(output).contains(WARNING, "Gauge.on", "loadTables");
+            assertThat(output).contains(WARNING, "Gauge.on", "loadTables", "Gauge.calibrate");
         });
     }
 }
