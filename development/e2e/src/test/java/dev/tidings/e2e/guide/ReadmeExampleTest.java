@@ -101,16 +101,16 @@ class ReadmeExampleTest {
 
         // snippet: ten-lines-in-spring
         @EventType("user.created")
-        record UserCreated(UUID userId, String name) {}
+        record NewUser(UUID userId, String name) {}
 
         @Transactional
         void register(User user) {
             users.insert(user);
-            publisher.publish(new UserCreated(user.id(), user.name())); // an injected bean
+            publisher.publish(new NewUser(user.id(), user.name())); // an injected bean
         }
 
         @Subscribe(queue = "billing.users.queue")
-        void openAccount(UserCreated user) {
+        void openAccount(NewUser user) {
             accounts.insert(user.userId());
         }
         // end
