@@ -98,7 +98,7 @@ public final class ForeignMessage {
     /**
      * Adds a header, for {@link Message#headers()}, the trace context and propagated extensions. All headers together may
      * have 32 KiB. Tidings leaves out those on which it or a broker would act, such as {@code tidings-*}, {@code ce_*} and
-     * {@code CC}.
+     * {@code CC}. It takes the version of the data from {@code ce_dataschema}, so that upcasters run.
      *
      * @param value null adds nothing
      */

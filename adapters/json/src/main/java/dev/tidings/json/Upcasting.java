@@ -12,9 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,6 +27,8 @@ import tools.jackson.databind.util.TokenBuffer;
 final class Upcasting {
 
     static final Upcasting NONE = new Upcasting(Map.of(), null);
+
+    private static final Logger log = LoggerFactory.getLogger(CloudEventsJson.class);
 
     /** The schemas of Tidings end with the version. */
     private static final Pattern SCHEMA = Pattern.compile("urn:tidings:schema:.*:(\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})");
@@ -78,6 +83,7 @@ final class Upcasting {
         private static final int MOST_KNOWN = 100;
 
         private final List<Step> steps;
+        private final AtomicBoolean hasSeenNoVersion = new AtomicBoolean();
         private final Map<String, List<Step>> bySchema = new ConcurrentHashMap<>();
 
         Chain(List<Step> steps) {
@@ -141,6 +147,12 @@ final class Upcasting {
 
     /** @param dataschema null if the message has none */
     TokenBuffer upcast(TokenBuffer data, String type, @Nullable String dataschema) {
+        var chain = dataschema == null ? byType.get(type) : null;
+        if (chain != null && !chain.hasSeenNoVersion.getAndSet(true))
+            log.warn(
+                    "message has no version, so no upcaster runs for it, type={}; if it may be old, give it the attribute"
+                            + " dataschema, or accept it with the header ce_dataschema. This is logged once",
+                    type);
         var steps = dataschema == null ? List.<Step>of() : steps(type, dataschema);
         return steps.isEmpty() && !decrypts() ? data : changed(data, type, steps);
     }

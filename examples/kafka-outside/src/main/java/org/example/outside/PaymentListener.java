@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tidings.ForeignMessage;
 import dev.tidings.Tidings;
+import java.time.Instant;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -23,12 +24,13 @@ class PaymentListener {
         this.tidings = tidings;
     }
 
-    @KafkaListener(topics = "payments", groupId = "orders")
+    @KafkaListener(topics = "payments", groupId = "orders", properties = "isolation.level=read_committed")
     void accept(ConsumerRecord<String, String> record) {
         var header = record.headers().lastHeader("payment-id");
         var id = header == null ? null : new String(header.value(), UTF_8);
         var body = record.value() == null ? "" : record.value();
-        tidings.accept("payments", ForeignMessage.of("urn:example:bank", id, "payment.received", body));
+        var payment = ForeignMessage.of("urn:example:bank", id, "payment.received", body);
+        tidings.accept("payments", payment.time(Instant.ofEpochMilli(record.timestamp())));
     }
 
     /** Spring's default gives a record up after ten attempts, so an outage of the database would lose it. */

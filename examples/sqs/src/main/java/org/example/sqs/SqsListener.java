@@ -1,10 +1,12 @@
 package org.example.sqs;
 
 import static software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName.MESSAGE_GROUP_ID;
+import static software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName.SENT_TIMESTAMP;
 
 import dev.tidings.ForeignMessage;
 import dev.tidings.Tidings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -50,7 +52,7 @@ public final class SqsListener implements AutoCloseable {
         return sqs.receiveMessage(request -> request.queueUrl(queueUrl)
                         .maxNumberOfMessages(10)
                         .waitTimeSeconds(10)
-                        .messageSystemAttributeNames(MESSAGE_GROUP_ID)
+                        .messageSystemAttributeNames(MESSAGE_GROUP_ID, SENT_TIMESTAMP)
                         .messageAttributeNames("type"))
                 .get()
                 .messages();
@@ -64,8 +66,9 @@ public final class SqsListener implements AutoCloseable {
             var attribute = message.messageAttributes().get("type");
             var type = attribute == null ? null : attribute.stringValue();
             try {
+                long sent = Long.parseLong(message.attributes().get(SENT_TIMESTAMP));
                 var foreign = ForeignMessage.of("urn:example:sqs", message.messageId(), type, message.body());
-                tidings.accept("shipping", foreign.subject(group));
+                tidings.accept("shipping", foreign.subject(group).time(Instant.ofEpochMilli(sent)));
             } catch (RuntimeException e) {
                 log.warn("message {} stays in SQS: {}", message.messageId(), e.toString());
                 failedGroups.add(group);

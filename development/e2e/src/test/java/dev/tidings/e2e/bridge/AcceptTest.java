@@ -11,7 +11,9 @@ import dev.tidings.ForeignMessage;
 import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
+import dev.tidings.Upcaster;
 import dev.tidings.e2e.change.Transport;
+import dev.tidings.json.CloudEventsJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
@@ -147,6 +149,19 @@ class AcceptTest {
         try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
             assertThat(in.readObject()).isEqualTo(Map.of("tenant", "acme"));
         }
+    }
+
+    @Test
+    void a_header_gives_the_version_for_the_upcasters() {
+        var upcaster = Upcaster.to("ship.loaded", "1.0.0", data -> data.put("number", 7));
+        var tidings = harbour.start(harbour.builder()
+                .format(CloudEventsJson.format().upcasting(List.of(upcaster)))
+                .subscribe(watching()));
+
+        tidings.accept(harbour.queue, loaded(0, 1).header("ce_dataschema", "urn:tidings:schema:ship.loaded:0.9.0"));
+        tidings.accept(harbour.queue, loaded(1, 1).header("ce_dataschema", "urn:tidings:schema:ship.left:0.9.0"));
+
+        await().until(() -> harbour.effects().equals(List.of(7, 1)));
     }
 
     @Test

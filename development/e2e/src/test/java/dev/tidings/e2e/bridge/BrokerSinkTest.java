@@ -10,11 +10,15 @@ import dev.tidings.Message;
 import dev.tidings.PublishOptions;
 import dev.tidings.Sink;
 import dev.tidings.Tidings;
+import dev.tidings.Trouble;
 import dev.tidings.e2e.change.Transport;
 import dev.tidings.e2e.kafka.SharedKafka;
+import dev.tidings.internal.trouble.TroubleKind;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.kafka.KafkaBroker;
+import dev.tidings.testkit.ForwardingBroker;
 import dev.tidings.testkit.Patience;
+import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.rabbit.FreePort;
 import dev.tidings.testkit.rabbit.RabbitNode;
 import java.math.BigDecimal;
@@ -62,6 +66,21 @@ class BrokerSinkTest {
         assertThat(copies)
                 .hasSize(3)
                 .allSatisfy((record, count) -> assertThat(count).isEqualTo(2));
+    }
+
+    @Test
+    void the_troubles_of_a_sinks_broker_are_those_of_the_service() {
+        var grown = TroubleKind.PARTITIONS_CHANGED.at(harbour.name, 1, "it has 5 partitions");
+        var broker = new ForwardingBroker(InMemoryBroker.create().connect()) {
+            @Override
+            public List<Trouble> troubles() {
+                return List.of(grown);
+            }
+        };
+
+        var tidings = harbour.start(harbour.forwarder(Sink.to(broker)));
+
+        await().untilAsserted(() -> assertThat(tidings.troubles()).contains(grown));
     }
 
     private static String textOf(ConsumerRecord<String, String> record) {

@@ -42,6 +42,8 @@ record ForeignFormat(URI ownSource, MessageFormat format, Limits limits, Environ
     private static final String BASE_64 = "data_base64";
     private static final String CONTENT_TYPE = "datacontenttype";
 
+    private static final Pattern SCHEMA_HEADER = Pattern.compile("(?i)(ce|cloudEvents)[-_:]dataschema");
+
     /** An AMQP short string. */
     private static final int MOST_BYTES = 255;
 
@@ -119,7 +121,17 @@ record ForeignFormat(URI ownSource, MessageFormat format, Limits limits, Environ
         if (type == null) throw new IllegalArgumentException("it has no type");
         requireShort("type", type);
         return completed(Message.builder(id, withType(uriOf(source), type), type, received.body()), received)
+                .dataschema(schemaOf(type, received))
                 .build();
+    }
+
+    /** The version decides which upcasters run. A header that names another type was copied from another message. */
+    private static @Nullable URI schemaOf(String type, Received received) {
+        for (var header : received.headers().entrySet())
+            if (SCHEMA_HEADER.matcher(header.getKey()).matches()
+                    && header.getValue().matches(Pattern.quote("urn:tidings:schema:" + type + ":") + "[0-9.]+"))
+                return URI.create(header.getValue());
+        return null;
     }
 
     /** Other programs often give a payment and its refund the same id. The inbox knows only the source and the id. */

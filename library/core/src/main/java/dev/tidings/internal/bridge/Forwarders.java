@@ -148,9 +148,8 @@ public final class Forwarders {
     }
 
     public List<Trouble> troubles() {
-        return forwarders.stream()
-                .flatMap(each -> Stream.ofNullable(each.breaker.trouble()))
-                .toList();
+        var ofSinks = forwarders.stream().flatMap(each -> Stream.ofNullable(each.breaker.trouble()));
+        return Stream.concat(ofSinks, brokers.troubles().stream()).toList();
     }
 
     public void close() {

@@ -1,6 +1,7 @@
 package dev.tidings.internal.bridge;
 
 import dev.tidings.Subscription;
+import dev.tidings.Trouble;
 import dev.tidings.UnavailableException;
 import dev.tidings.internal.background.AllSteps;
 import dev.tidings.internal.change.TopologyWatch;
@@ -14,11 +15,13 @@ import dev.tidings.spi.MessageTypes;
 import dev.tidings.spi.Topology;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,7 @@ final class OtherBrokers {
 
     private static final Logger log = LoggerFactory.getLogger(Subscription.class);
     private static final Duration DECLARES_WITHIN = Duration.ofSeconds(5);
+    private static final Duration ASKS_EVERY = Duration.ofSeconds(10);
 
     private final URI source;
     private final MessageTypes types;
@@ -35,6 +39,9 @@ final class OtherBrokers {
     // Guarded by this. A latch opens when the broker has answered the declaration of its exchange.
     private final IdentityHashMap<Broker, Map<String, CountDownLatch>> exchanges = new IdentityHashMap<>();
     private boolean isClosed;
+    private List<Trouble> troubles = List.of();
+    private @Nullable Long askedAt;
+    private boolean isAsking;
 
     OtherBrokers(URI source, MessageTypes types, Environment environment) {
         this.source = source;
@@ -78,6 +85,35 @@ final class OtherBrokers {
         if (known != null && known.isHolding())
             throw new UnavailableException(
                     broker.system() + " may have lost its data, so its subscribers get time to bind their queues");
+    }
+
+    /** Returns the last answer of the brokers, and asks again on another thread, because a broker may be slow. */
+    synchronized List<Trouble> troubles() {
+        long now = environment.nanoTime();
+        if (!isClosed
+                && !isAsking
+                && !exchanges.isEmpty()
+                && (askedAt == null || now - askedAt >= ASKS_EVERY.toNanos())) {
+            isAsking = true;
+            askedAt = now;
+            var brokers = List.copyOf(exchanges.keySet());
+            Thread.ofVirtual().name("tidings-sink-troubles").start(() -> ask(brokers));
+        }
+        return troubles;
+    }
+
+    private void ask(List<Broker> brokers) {
+        var found = new ArrayList<Trouble>();
+        try {
+            for (var each : brokers) found.addAll(each.troubles());
+        } catch (RuntimeException e) {
+            log.debug("troubles of a sink's broker not read: {}", e.toString());
+        } finally {
+            synchronized (this) {
+                troubles = List.copyOf(found);
+                isAsking = false;
+            }
+        }
     }
 
     void close() {
