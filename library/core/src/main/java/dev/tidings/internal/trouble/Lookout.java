@@ -71,6 +71,10 @@ public final class Lookout {
         if (ofQueues.await(deadline) instanceof Reading.Told(var troubles)) all.addAll(troubles);
         // The store has the others, unless the service has none or cannot write to it.
         work.changes().get().stream().filter(TroubleKind.TOPOLOGY_LOST::is).forEach(each -> addIfNew(all, each));
+        // These come from the brokers of sinks.
+        work.changes().get().stream()
+                .filter(each -> TroubleKind.PARTITIONS_CHANGED.is(each) || TroubleKind.REPLICAS_FEW.is(each))
+                .forEach(each -> addIfNew(all, each));
         for (var own : own())
             if (TroubleKind.QUEUE_LATE.is(own)) keepOlder(all, own);
             else all.add(own);
