@@ -34,6 +34,7 @@ class FairnessTest {
 
         final CountDownLatch end = new CountDownLatch(1);
         final AtomicInteger rendering = new AtomicInteger();
+        private final AtomicInteger begun = new AtomicInteger();
         private final AtomicInteger mailed = new AtomicInteger();
 
         BetweenQueues(Transport transport) {
@@ -67,9 +68,12 @@ class FairnessTest {
 
         @Test
         void handlers_that_hold_their_connections_leave_one_to_another_queue() {
-            var instance = studio.start(Studio.USUAL_POOL, downloading(), mails());
+            var opens = new CountDownLatch(1);
+            var instance = studio.start(Studio.USUAL_POOL, downloadingAfter(opens), mails());
             upload(instance, 12);
-            await().until(() -> rendering.get() >= 6 && waiting(instance) == 0);
+            await().until(() -> begun.get() == 12);
+            opens.countDown();
+            await().until(() -> rendering.get() >= 6);
 
             signUp(instance);
 
@@ -81,7 +85,13 @@ class FairnessTest {
         }
 
         Subscription downloading() {
+            return downloadingAfter(new CountDownLatch(0));
+        }
+
+        private Subscription downloadingAfter(CountDownLatch opens) {
             return videos((message, tx) -> {
+                begun.incrementAndGet();
+                opens.await();
                 Studio.readRow(tx);
                 rendering.incrementAndGet();
                 end.await();
@@ -178,6 +188,16 @@ class FairnessTest {
 
         OnPostgres() {
             super(Transport.POSTGRES);
+        }
+
+        @Test
+        @Tag("faults")
+        void a_few_handlers_that_wait_for_each_other_get_the_share_of_an_idle_queue() {
+            var instance = studio.start(Studio.USUAL_POOL, downloading().concurrency(8), mails());
+
+            upload(instance, 14);
+
+            await().until(() -> rendering.get() == 7);
         }
 
         @Test

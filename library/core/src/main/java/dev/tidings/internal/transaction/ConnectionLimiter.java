@@ -25,6 +25,7 @@ public final class ConnectionLimiter {
             "org.apache.commons.dbcp2.BasicDataSource", "getMaxTotal",
             "org.apache.tomcat.jdbc.pool.DataSource", "getMaxActive");
 
+    private final int poolSize;
     private final boolean limitsHolders;
     private final PoolPermits permits;
     private final List<PoolShare> shares = new CopyOnWriteArrayList<>();
@@ -34,6 +35,7 @@ public final class ConnectionLimiter {
 
     /** @param poolSize 0 if it is unknown */
     public ConnectionLimiter(int poolSize, int reserved, Environment environment) {
+        this.poolSize = poolSize;
         this.limitsHolders = poolSize > 0;
         this.permits = new PoolPermits(limitsHolders ? Math.max(1, poolSize - reserved) : MOST_WAITING);
         this.environment = environment;
@@ -77,6 +79,11 @@ public final class ConnectionLimiter {
         var share = new PoolShare(queue, permits, this, environment);
         shares.add(share);
         return share;
+    }
+
+    /** Returns 0 if it is unknown. */
+    int poolSize() {
+        return poolSize;
     }
 
     boolean limitsHolders() {

@@ -58,12 +58,19 @@ final class PoolPermits {
         free++;
         account.isQuick = wasQuick;
         if (--account.permits == 0) accountsWithout++;
-        for (var next = next(); next != null; next = next()) {
-            take(next);
-            next.requests.remove().release();
-            waiting.remove(next);
-            if (!next.requests.isEmpty()) waiting.add(next); // behind its equals
-        }
+        for (var next = next(); next != null; next = next()) grant(next);
+    }
+
+    /** Gives the permits that are kept for other queues to the waiting handlers of this one. */
+    synchronized void lendTo(Account account) {
+        while (free > 0 && !account.requests.isEmpty()) grant(account);
+    }
+
+    private void grant(Account account) {
+        take(account);
+        account.requests.remove().release();
+        waiting.remove(account);
+        if (!account.requests.isEmpty()) waiting.add(account); // behind its equals
     }
 
     private @Nullable Account next() {

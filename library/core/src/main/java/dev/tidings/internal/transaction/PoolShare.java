@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,6 +68,20 @@ public final class PoolShare {
                 && loans.stream().anyMatch(each -> now - each.since > SHUT_OUT);
     }
 
+    /** Handlers that all stand still may wait for each other. A program can rely on that if it sizes its pool for them. */
+    private boolean await(Semaphore request) throws InterruptedException {
+        for (long waited = 0; waited < LONGEST_WAIT.toNanos(); waited += SLOW) {
+            if (environment.tryAcquire(request, 1, Duration.ofNanos(SLOW))) return true;
+            if (loans.size() < limiter.poolSize() && standsStill()) permits.lendTo(account);
+        }
+        return false;
+    }
+
+    private boolean standsStill() {
+        long now = environment.nanoTime();
+        return loans.stream().allMatch(each -> !each.isTaken || each.isSlow(now));
+    }
+
     void blameIfSlow(List<String> waiting) {
         long now = environment.nanoTime();
         int slow = (int) loans.stream().filter(each -> each.isSlow(now)).count();
@@ -106,7 +121,7 @@ public final class PoolShare {
             var request = permits.ask(account);
             boolean isGranted = request == null;
             try {
-                if (request != null) isGranted = environment.tryAcquire(request, 1, LONGEST_WAIT);
+                if (request != null) isGranted = await(request);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt(); // the pool must see the interrupt
             } finally {
