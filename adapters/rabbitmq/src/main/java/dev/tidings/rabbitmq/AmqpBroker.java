@@ -46,6 +46,9 @@ final class AmqpBroker implements Broker {
     /** How long {@link #close()} waits for confirms. Remaining publishes are then unknown. */
     private static final Duration OPEN_CONFIRMS = Duration.ofSeconds(3);
 
+    /** A paused queue has no consumer, and RabbitMQ 3 may not tell one if its queue is replaced at once. */
+    private static final long LOOKS_FOR_QUEUES_EVERY = Duration.ofSeconds(30).toNanos();
+
     private final Conditions conditions = new Conditions();
     private final Semaphore turnToDeclare = new Semaphore(1, true);
     private final ReaderTags tags = new ReaderTags();
@@ -236,6 +239,7 @@ final class AmqpBroker implements Broker {
         private final ConcurrentLinkedQueue<QueueReader> readers = new ConcurrentLinkedQueue<>();
         private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("tidings-acks").factory());
+        private long lookedAt = System.nanoTime();
 
         ConsumingSide(TopologyMode mode) {
             this.topology = new DeclaredTopology(mode, existing, conditions, turnToDeclare, known);
@@ -253,6 +257,11 @@ final class AmqpBroker implements Broker {
 
         @Override
         public void mend(Connection connection) throws IOException, TimeoutException {
+            if (System.nanoTime() - lookedAt >= LOOKS_FOR_QUEUES_EVERY) {
+                lookedAt = System.nanoTime();
+                var replaced = topology.replacedQueues(connection);
+                for (var reader : readers) if (replaced.contains(reader.queue())) reader.reopen();
+            }
             for (var reader : readers) if (reader.hasLostChannel()) topology.forget(reader.queue()); // perhaps deleted
             topology.declareOn(connection);
             for (var reader : readers) {
@@ -266,7 +275,7 @@ final class AmqpBroker implements Broker {
 
         @Override
         public long untilRetry(long now) {
-            long wait = topology.untilRetry(now);
+            long wait = Math.min(topology.untilRetry(now), Math.max(0, lookedAt + LOOKS_FOR_QUEUES_EVERY - now));
             for (var reader : readers)
                 if (topology.mayConsume(reader.queue())) wait = Math.min(wait, reader.untilRetry(now));
             return wait;

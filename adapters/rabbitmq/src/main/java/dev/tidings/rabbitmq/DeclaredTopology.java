@@ -13,6 +13,7 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,6 +147,26 @@ final class DeclaredTopology {
         });
     }
 
+    /** Returns the queues that somebody has replaced since their declaration, and marks them as missing. */
+    List<String> replacedQueues(Connection connection) throws IOException, TimeoutException {
+        var replaced = new ArrayList<String>();
+        for (var part : inPlace()) {
+            if (!awaitTurn()) break;
+            try {
+                if (isWanted(part) && lostParts.isReplaced(connection, part))
+                    replaced.add(LostParts.partOf(part).name());
+            } finally {
+                turn.release();
+            }
+        }
+        replaced.forEach(this::forget);
+        return replaced;
+    }
+
+    private synchronized List<TopologyPart> inPlace() {
+        return places.keySet().stream().filter(part -> placeOf(part).inPlace).toList();
+    }
+
     /** @throws IOException if the connection fails, but not if the broker refuses a part */
     void declareOn(Connection connection) throws IOException, TimeoutException {
         boolean hasTurn = true;
@@ -181,7 +202,7 @@ final class DeclaredTopology {
         try (var channel = Channels.open(connection)) {
             if (mode == TopologyMode.VERIFY) part.verify(channel);
             else part.declare(channel);
-            lostParts.found(part);
+            lostParts.found(connection, part);
             inPlace(part);
         } catch (IOException | ShutdownSignalException e) {
             var refusal = Refusal.of(e);

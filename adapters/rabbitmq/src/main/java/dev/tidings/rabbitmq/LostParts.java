@@ -38,6 +38,7 @@ final class LostParts {
 
     private final KnownTopology known;
     private final TopologyMode mode;
+    private final QueueMarkers queueMarkers;
     private @Nullable Long lostAt;
     private @Nullable Long declaredIn;
     private boolean isMarkerChecked;
@@ -47,6 +48,7 @@ final class LostParts {
     LostParts(KnownTopology known, TopologyMode mode) {
         this.known = known;
         this.mode = mode;
+        this.queueMarkers = new QueueMarkers(known);
     }
 
     KnownTopology known() {
@@ -56,16 +58,28 @@ final class LostParts {
     /** Precedes the declaration of a part. */
     void lookFor(Connection connection, TopologyPart wanted) throws IOException, TimeoutException {
         var part = partOf(wanted);
+        isReplaced(connection, wanted);
         if (part.kind() == Kind.BINDING || !known.expects(part) || !isMissing(ask(connection, wanted::verify))) return;
         known.missed(part, mode == TopologyMode.DECLARE && !wanted.isOnlyVerified());
     }
 
-    void found(TopologyPart declared) {
+    /** Returns whether the part is a queue that is no longer the known one, and notes that. */
+    boolean isReplaced(Connection connection, TopologyPart wanted) throws IOException, TimeoutException {
+        var part = partOf(wanted);
+        return hasMarker(part) && !queueMarkers.lookFor(connection, part.name());
+    }
+
+    private boolean hasMarker(Part part) {
+        return part.kind() == Kind.QUEUE && mode == TopologyMode.DECLARE;
+    }
+
+    void found(Connection connection, TopologyPart declared) throws IOException, TimeoutException {
         var part = partOf(declared);
+        if (hasMarker(part)) queueMarkers.declare(connection, part.name());
         if (part.kind() != Kind.BINDING || mode == TopologyMode.DECLARE) known.found(part);
     }
 
-    private static Part partOf(TopologyPart part) {
+    static Part partOf(TopologyPart part) {
         return switch (part) {
             case TopologyPart.Exchange(var name) -> new Part(Kind.EXCHANGE, name);
             case ExistingParts.Exchange(var name) -> new Part(Kind.EXCHANGE, name);
@@ -167,16 +181,16 @@ final class LostParts {
         isMarkerChecked = false;
     }
 
-    private static boolean isMissing(@Nullable Refusal refusal) {
+    static boolean isMissing(@Nullable Refusal refusal) {
         return refusal != null && refusal.code() == AMQP.NOT_FOUND && !RabbitQueueAdmin.isOutage(refusal);
     }
 
-    private interface Request {
+    interface Request {
         void on(Channel channel) throws IOException;
     }
 
     /** Returns null if the broker agrees. */
-    private static @Nullable Refusal ask(Connection connection, Request request) throws IOException, TimeoutException {
+    static @Nullable Refusal ask(Connection connection, Request request) throws IOException, TimeoutException {
         try (var channel = Channels.open(connection)) {
             request.on(channel);
             return null;

@@ -262,6 +262,11 @@ final class QueueReader {
         };
     }
 
+    /** Closes the channel, so that the next pass opens another. */
+    synchronized void reopen() {
+        if (current != null) giveBack(current);
+    }
+
     /** Ends new deliveries. Current ones can still be settled on their channel. */
     synchronized void cancel() {
         cancelled = true;

@@ -321,7 +321,7 @@ class EmptyBrokerTest {
         private List<String> markers() {
             return node.ctl("list_exchanges", "-p", bank.name, "name")
                     .lines()
-                    .filter(each -> each.startsWith("tidings.marker."))
+                    .filter(each -> each.startsWith("tidings.marker.urn"))
                     .toList();
         }
     }

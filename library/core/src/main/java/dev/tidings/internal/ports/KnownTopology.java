@@ -1,14 +1,19 @@
 package dev.tidings.internal.ports;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tidings.BrokerStatus;
 import dev.tidings.spi.Environment;
 import dev.tidings.spi.Topology;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +33,8 @@ public final class KnownTopology {
 
     public static final String MARKER_PREFIX = "tidings.marker.";
 
+    private static final int LONGEST_NAME = 200;
+
     private static final String EMPTY = "the broker has lost its data";
 
     private final Environment environment;
@@ -37,6 +44,7 @@ public final class KnownTopology {
     private final Set<Part> missedUnread = new HashSet<>();
     private final Map<Part, Instant> emptied = new HashMap<>();
     private final Map<Part, Instant> lost = new HashMap<>();
+    private final Map<Part, Part> queuesByMarker = new HashMap<>();
     private @Nullable Part marker;
     private @Nullable Instant writtenAt;
     private boolean isRead;
@@ -50,7 +58,8 @@ public final class KnownTopology {
         BINDING,
         /**
          * An exchange that only this service declares, and only after a hold. So it shows an empty broker even if
-         * another service has been there first.
+         * another service has been there first. Or one that the broker deletes with a queue, and that so shows a
+         * replaced queue.
          */
         MARKER
     }
@@ -91,6 +100,9 @@ public final class KnownTopology {
         if (missedUnread.contains(marker))
             for (var part : present) if (part.kind() == Kind.QUEUE) missedUnread.add(part);
         for (var part : missedUnread) if (recorded.containsKey(part)) lost.put(part, recorded.get(part));
+        queuesByMarker.forEach((itsMarker, queue) -> {
+            if (missedUnread.contains(itsMarker) && recorded.containsKey(queue)) loseWith(itsMarker, queue);
+        });
         missedUnread.clear();
         var emptyAt = marker == null ? null : past.missedMarkers().get(marker);
         if (emptyAt != null) hold(Duration.between(environment.now(), emptyAt.plus(HOLD)), false, EMPTY);
@@ -139,6 +151,7 @@ public final class KnownTopology {
         seen.put(part, environment.now());
         var since = emptied.remove(part);
         if (since != null) lost.putIfAbsent(part, since);
+        if (queuesByMarker.containsKey(part)) lost.remove(part);
         if (present.add(part) || since != null) whenNews.run();
     }
 
@@ -154,13 +167,37 @@ public final class KnownTopology {
         if (since == null && !missedUnread.add(part)) return;
         if (since != null) lost.putIfAbsent(part, since);
         // A broker may create its queues from a file of definitions, and still have lost their messages.
-        if (since != null && part.kind() == Kind.MARKER)
+        if (since != null && part.equals(marker))
             seen.forEach((other, time) -> {
                 if (other.kind() == Kind.QUEUE) emptied.put(other, time);
             });
         if (comesBack && (part.kind() == Kind.EXCHANGE || part.kind() == Kind.MARKER))
             hold(HOLD, wasPresent, part.kind() == Kind.MARKER ? EMPTY : "the broker lacks " + part.name());
         whenNews.run();
+    }
+
+    /** Returns the marker that the broker deletes with a queue. */
+    public synchronized Part markerOfQueue(String queue) {
+        var bytes = queue.getBytes(UTF_8);
+        var name = bytes.length <= LONGEST_NAME ? queue : UUID.nameUUIDFromBytes(bytes);
+        var itsMarker = new Part(Kind.MARKER, MARKER_PREFIX + "queue." + name);
+        queuesByMarker.put(itsMarker, new Part(Kind.QUEUE, queue));
+        return itsMarker;
+    }
+
+    /** Notes that a queue lacks its marker, so somebody has deleted it, and may have declared it again. */
+    public synchronized void replaced(String queue) {
+        var itsMarker = markerOfQueue(queue);
+        var part = new Part(Kind.QUEUE, queue);
+        missed(itsMarker, false);
+        if (seen.containsKey(part)) loseWith(itsMarker, part);
+    }
+
+    /** A running service has seen the new queue too. Only the marker's time is that of the old one. */
+    private void loseWith(Part itsMarker, Part queue) {
+        var since = lost.get(itsMarker);
+        if (since != null) lost.merge(queue, since, BinaryOperator.minBy(Comparator.naturalOrder()));
+        if (present.contains(itsMarker)) lost.remove(itsMarker);
     }
 
     /** Forgets a part that Tidings removes itself. */
@@ -215,9 +252,10 @@ public final class KnownTopology {
         var now = environment.now();
         var times = new HashMap<Part, Instant>();
         for (var part : present) {
-            // No connection notices the removal of a binding.
+            // No connection notices the removal of a binding, or of a queue's marker.
             boolean isRenewed = isConnected
                     && part.kind() != Kind.BINDING
+                    && !queuesByMarker.containsKey(part)
                     && (part.kind() != Kind.QUEUE || isWatched.test(part.name()));
             times.put(part, seen.merge(part, now, (last, next) -> isRenewed ? next : last));
         }
