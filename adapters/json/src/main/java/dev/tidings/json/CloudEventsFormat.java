@@ -295,7 +295,7 @@ final class CloudEventsFormat implements MessageFormat {
         var type = EnvelopeReader.knownType(types, header);
         EnvelopeReader.begin(parser);
         var schema = attributes.value("dataschema");
-        var dataschema = schema == null ? "" : schema.text();
+        var dataschema = schema == null ? null : schema.text();
         var data = upcasting.mayChange(type.name(), dataschema)
                 ? messages.read(upcasted(parser, type.name(), dataschema), type, "$")
                 : messages.read(parser, type, "$");
@@ -303,7 +303,7 @@ final class CloudEventsFormat implements MessageFormat {
         return header.message(data);
     }
 
-    private TokenBuffer upcasted(JsonParser parser, String type, String dataschema) {
+    private TokenBuffer upcasted(JsonParser parser, String type, @Nullable String dataschema) {
         var data = TokenBuffer.forBuffering(parser, ObjectReadContext.empty());
         data.copyCurrentStructure(parser);
         return upcasting.upcast(data, type, dataschema);

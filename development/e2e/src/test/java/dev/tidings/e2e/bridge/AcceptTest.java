@@ -12,6 +12,7 @@ import dev.tidings.Limits;
 import dev.tidings.Message;
 import dev.tidings.Subscription;
 import dev.tidings.Upcaster;
+import dev.tidings.e2e.change.LogLines;
 import dev.tidings.e2e.change.Transport;
 import dev.tidings.json.CloudEventsJson;
 import java.io.ByteArrayInputStream;
@@ -36,6 +37,9 @@ class AcceptTest {
 
     @RegisterExtension
     final Harbour harbour = new Harbour(Transport.POSTGRES);
+
+    @RegisterExtension
+    final LogLines log = new LogLines();
 
     private final List<Message<Harbour.Loaded>> handled = new CopyOnWriteArrayList<>();
 
@@ -162,6 +166,7 @@ class AcceptTest {
         tidings.accept(harbour.queue, loaded(1, 1).header("ce_dataschema", "urn:tidings:schema:ship.left:0.9.0"));
 
         await().until(() -> harbour.effects().equals(List.of(7, 1)));
+        assertThat(log.has("no upcaster runs for it, type=ship.loaded")).isTrue();
     }
 
     @Test
