@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.tidings.EventClass;
 import dev.tidings.Publisher;
+import dev.tidings.Subscription;
 import dev.tidings.Tidings;
 import dev.tidings.e2e.change.Bank.Paid;
 import dev.tidings.e2e.change.Bank.Refunded;
@@ -39,6 +40,9 @@ class UnroutedEventsTest {
 
         @RegisterExtension
         final Bank bank;
+
+        @RegisterExtension
+        final LogLines lines = new LogLines();
 
         final UnroutedEvents unrouted;
         private final Leftovers leftovers;
@@ -138,6 +142,22 @@ class UnroutedEventsTest {
 
         OnPostgres() {
             super(Transport.POSTGRES);
+        }
+
+        @Test
+        void a_publisher_warns_of_the_events_before_the_first_subscriber() {
+            var early = bank.start(bank.withoutEvents()
+                    .event(EventClass.of(Moved.class, "bank.early").exchange(bank.name)));
+            early.inTransaction(tx -> tx.publish(new Moved(0)));
+            await().until(() -> bank.count("outbox_route where type = 'bank.early'") == 1);
+            bank.start(
+                    bank.withoutEvents()
+                            .event(EventClass.of(Moved.class, "bank.early").exchange(bank.name)),
+                    Subscription.of(bank.queue("a")).on(Moved.class, (message, tx) -> {}));
+
+            early.inTransaction(tx -> tx.publish(new Moved(1)));
+
+            await().until(() -> lines.has("its earlier events were dropped, type=bank.early"));
         }
 
         @Test
