@@ -90,7 +90,12 @@ public final class ForeignMessage {
         return new ForeignMessage(identity, body, subject, time, headers);
     }
 
-    /** Sets when the event happened. Default: when Tidings accepts it. */
+    /**
+     * Sets when the sender first sent the message. All its copies must have about the same time. Without one, Tidings takes
+     * the present, and reports {@code risky-setup}, because it cannot tell a very late copy from a new message.
+     *
+     * @param time {@link Message#UNKNOWN_TIME} says that the sender has none, and ends the report
+     */
     public ForeignMessage time(@Nullable Instant time) {
         return new ForeignMessage(identity, body, subject, time, headers);
     }

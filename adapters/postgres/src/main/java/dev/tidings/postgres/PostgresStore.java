@@ -7,8 +7,8 @@ import dev.tidings.deadletter.DeadLetters;
 import dev.tidings.deadletter.Retries;
 import dev.tidings.eventstore.Projections;
 import dev.tidings.internal.deadletter.RecordedDeadLetters;
-import dev.tidings.internal.ports.MarkingInbox;
 import dev.tidings.internal.ports.ReservingOutbox;
+import dev.tidings.internal.ports.TimedInbox;
 import dev.tidings.internal.ports.VersionedWaits;
 import dev.tidings.internal.transaction.JdbcTransactions;
 import dev.tidings.postgres.internal.due.PostgresDueWork;
@@ -135,7 +135,7 @@ public final class PostgresStore implements Store {
                 new PostgresOutboxRecords(database, schema, sequences),
                 new PostgresSignal(
                         database, listening == null ? null : new Database(listening), schema, Environment.system()));
-        this.inbox = bounded.repeatable(MarkingInbox.class, new PostgresInbox(database, schema, changesPartitions));
+        this.inbox = bounded.repeatable(TimedInbox.class, new PostgresInbox(database, schema, changesPartitions));
         this.unhandled = new Unhandled(
                 new PostgresUnhandled(database, schema, sequences),
                 bounded.quick(Returns.class, new PostgresReturns(database, schema)));

@@ -8,8 +8,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.tidings.ForeignMessage;
 import dev.tidings.Limits;
+import dev.tidings.Message;
 import dev.tidings.Tidings;
 import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -44,7 +47,7 @@ public record WebhookEndpoint(Tidings tidings, String queue, Webhook verifier) i
             return 204;
         } catch (WebhookVerificationException e) {
             return 401;
-        } catch (IllegalArgumentException | JacksonException e) {
+        } catch (IllegalArgumentException | DateTimeException | JacksonException e) {
             log.warn("webhook refused: {}", e.getClass().getSimpleName());
             return 400;
         } catch (RuntimeException e) { // the partner sends it again
@@ -57,7 +60,8 @@ public record WebhookEndpoint(Tidings tidings, String queue, Webhook verifier) i
         var payload = JSON.readTree(body);
         if (payload.has("specversion")) return ForeignMessage.cloudEvent(body); // with its version, for upcasters
         var data = JSON.writeValueAsString(payload.required("data"));
-        return ForeignMessage.of(
-                "urn:example:partner", id, payload.required("type").asString(), data);
+        var type = payload.required("type").asString();
+        var time = payload.path("timestamp").stringValueOpt().map(Instant::parse);
+        return ForeignMessage.of("urn:example:partner", id, type, data).time(time.orElse(Message.UNKNOWN_TIME));
     }
 }

@@ -11,6 +11,7 @@ import dev.tidings.Tidings;
 import dev.tidings.json.CloudEventsJson;
 import dev.tidings.testkit.memory.InMemoryBroker;
 import dev.tidings.testkit.memory.InMemoryStore;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class BridgeGuideTest {
     @EventType("invoice.paid")
     record InvoicePaid(@Subject String order) {}
 
-    private record Delivery(String id, String key, String body, Runnable acked) {
+    private record Delivery(String id, String key, Instant sentAt, String body, Runnable acked) {
         void ack() {
             acked.run();
         }
@@ -65,11 +66,11 @@ class BridgeGuideTest {
     @Test
     void a_foreign_message_reaches_its_handler() {
         var billing = Subscription.of("billing").on(InvoicePaid.class, (message, tx) -> seen.add(message.data()));
-        var delivery = new Delivery("1", "a", "{\"order\":\"a\"}", () -> seen.add("acked"));
+        var delivery = new Delivery("1", "a", Instant.now(), "{\"order\":\"a\"}", () -> seen.add("acked"));
         try (var tidings = started(InMemoryBroker.create(), billing)) {
             // snippet: accept
             var message = ForeignMessage.of("urn:bank", delivery.id(), "invoice.paid", delivery.body());
-            tidings.accept("billing", message.subject(delivery.key()));
+            tidings.accept("billing", message.subject(delivery.key()).time(delivery.sentAt()));
             delivery.ack();
             // end
 

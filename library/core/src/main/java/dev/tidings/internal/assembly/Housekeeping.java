@@ -6,6 +6,7 @@ import dev.tidings.internal.archive.ArchiveKeeper;
 import dev.tidings.internal.archive.QueueProgress;
 import dev.tidings.internal.background.Housekeeper;
 import dev.tidings.internal.bridge.Forwarders;
+import dev.tidings.internal.bridge.IdentityWatch;
 import dev.tidings.internal.change.AddedExchanges;
 import dev.tidings.internal.change.ChangeWatch;
 import dev.tidings.internal.change.Declaration;
@@ -49,6 +50,7 @@ final class Housekeeping {
     final ServiceDescription description;
     final Housekeeper housekeeper;
     final Lookout lookout;
+    final IdentityWatch identities;
     private final TopologyWatch topology;
 
     // A store of another maker may lack what these need.
@@ -77,6 +79,8 @@ final class Housekeeping {
         this.topology =
                 new TopologyWatch(instance.broker, Port.TOPOLOGY.in(store.serviceRecords()), instance.environment);
         topology.addTo(housekeeper, instance.source);
+        this.identities = new IdentityWatch(Port.TIMED_INBOX.in(store.inbox()));
+        identities.addTo(housekeeper);
         var changes = newChanges(name);
         this.changes = changes;
         this.recorder = newRecorder(queue -> changes == null || changes.isSettled(queue));
@@ -179,6 +183,7 @@ final class Housekeeping {
     private List<Trouble> troublesWith(List<Trouble> lasting, @Nullable SharedQueueWatch sharing) {
         var all = new ArrayList<>(lasting);
         all.addAll(topology.troubles());
+        all.addAll(identities.troubles());
         all.addAll(parts.forwarders().troubles());
         if (changes != null) all.addAll(changes.troubles());
         if (sharing != null) all.addAll(sharing.troubles());

@@ -160,7 +160,7 @@ final class WithStore extends Assembly {
         return new Acceptor(
                 subscriptions,
                 consumers.readers(),
-                new Acceptor.Parts(format, limits, alone, notes, forwarders, environment));
+                new Acceptor.Parts(format, limits, alone, notes, housekeeping.identities, forwarders, environment));
     }
 
     private SagaEngine newSagaEngine() {

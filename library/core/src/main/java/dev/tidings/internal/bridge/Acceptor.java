@@ -16,7 +16,11 @@ import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.MessageFormat;
 import dev.tidings.spi.OutgoingMessage;
+import dev.tidings.spi.store.InboxKey;
 import dev.tidings.spi.store.PendingMessage;
+import java.net.URI;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +34,9 @@ public final class Acceptor {
     private final ForeignFormat foreign;
     private final UnitOfWork unitOfWork;
     private final BridgeNotes notes;
+    private final IdentityWatch identities;
     private final Forwarders forwarders;
+    private final Environment environment;
 
     /** @param unitOfWork joins no transaction of the application, because its caller acks when it returns */
     public record Parts(
@@ -38,6 +44,7 @@ public final class Acceptor {
             Limits limits,
             UnitOfWork unitOfWork,
             BridgeNotes notes,
+            IdentityWatch identities,
             Forwarders forwarders,
             Environment environment) {}
 
@@ -46,16 +53,18 @@ public final class Acceptor {
         for (var each : subscriptions)
             if (!QueueSubscription.from(each).isOwn()) queues.put(each.queue(), QueueSubscription.from(each));
         this.readers = readers;
-        this.foreign =
-                new ForeignFormat(parts.forwarders().source(), parts.format(), parts.limits(), parts.environment());
+        this.foreign = new ForeignFormat(parts.forwarders().source(), parts.format(), parts.limits());
         this.unitOfWork = parts.unitOfWork();
         this.notes = parts.notes();
+        this.identities = parts.identities();
         this.forwarders = parts.forwarders();
+        this.environment = parts.environment();
     }
 
     public void accept(String queue, Received received) throws Exception {
         var subscription = subscriptionOf(queue);
-        var message = foreign.encode(queue, received, readerOf(queue).coded()::covers);
+        var now = environment.now().truncatedTo(ChronoUnit.MICROS);
+        var message = foreign.encode(queue, received.orAt(now), readerOf(queue).coded()::covers);
         refuseEcho(message, received);
         var outgoing = new OutgoingMessage("", queue, message.properties(), message.body());
         var pending = new PendingMessage(outgoing, orderOf(message, subscription), true);
@@ -64,6 +73,17 @@ public final class Acceptor {
             return pending;
         });
         notes.accepted(queue, isBare(message, received) ? requireNonNull(received.source()) : sourceOf(message));
+        if (subscription.isOnce()) watchIdentity(message, received, now);
+    }
+
+    /** The id of a whole CloudEvent is the sender's, and a repair may repeat it with another time. */
+    private void watchIdentity(IncomingMessage message, Received received, Instant now) {
+        var time = requireNonNull(message.properties().timestamp());
+        if (received.time() == null && time.equals(now))
+            identities.acceptedWithoutTime(message.queue(), sourceOf(message));
+        else if (received.hasTime() && isBare(message, received))
+            identities.accepted(
+                    new InboxKey(message.queue(), URI.create(sourceOf(message)), requireNonNull(received.id()), time));
     }
 
     private static String sourceOf(IncomingMessage message) {

@@ -1,7 +1,7 @@
 package dev.tidings.internal.bridge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNull;
 
 import dev.tidings.AttributeRules;
 import dev.tidings.Limits;
@@ -10,7 +10,6 @@ import dev.tidings.MessageProperties;
 import dev.tidings.internal.codec.CodedBody;
 import dev.tidings.internal.publish.BinaryHeaders;
 import dev.tidings.internal.text.LogText;
-import dev.tidings.spi.Environment;
 import dev.tidings.spi.IncomingMessage;
 import dev.tidings.spi.InvalidMessageException;
 import dev.tidings.spi.InvalidMessageException.Reason;
@@ -20,7 +19,6 @@ import dev.tidings.spi.UnknownTypeException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
-import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Checks a foreign message, and writes it as a CloudEvent in binary mode. So a malformed body keeps its id and its place
  * in the order, and becomes a dead letter like any other. Thread-safe.
  */
-record ForeignFormat(URI ownSource, MessageFormat format, Limits limits, Environment environment) {
+record ForeignFormat(URI ownSource, MessageFormat format, Limits limits) {
 
     private static final MessageTypes NONE = MessageTypes.of(List.of());
     private static final String JSON = "application/json";
@@ -141,8 +139,7 @@ record ForeignFormat(URI ownSource, MessageFormat format, Limits limits, Environ
     }
 
     private Message.Builder<byte[]> completed(Message.Builder<byte[]> builder, Received received) {
-        var time = requireNonNullElse(received.time(), environment.now().truncatedTo(ChronoUnit.MICROS));
-        return builder.time(time).subject(received.subject());
+        return builder.time(requireNonNull(received.time())).subject(received.subject());
     }
 
     private static URI uriOf(String source) {

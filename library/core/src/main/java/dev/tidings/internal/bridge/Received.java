@@ -1,5 +1,6 @@
 package dev.tidings.internal.bridge;
 
+import dev.tidings.Message;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,4 +18,13 @@ public record Received(
         @Nullable String subject,
         @Nullable Instant time,
         Map<String, String> headers,
-        byte[] body) {}
+        byte[] body) {
+
+    boolean hasTime() {
+        return time != null && !time.equals(Message.UNKNOWN_TIME);
+    }
+
+    Received orAt(Instant now) {
+        return hasTime() ? this : new Received(source, id, type, subject, now, headers, body);
+    }
+}

@@ -46,6 +46,8 @@ public record Port<A, P>(Class<P> type, String without) {
     public static final Port<ServiceRecords, ArchiveRecords> ARCHIVE = new Port<>(ArchiveRecords.class, "the archive");
     public static final Port<Inbox, MarkingInbox> MARKS =
             new Port<>(MarkingInbox.class, "the comparison of a repair with the lost run");
+    public static final Port<Inbox, TimedInbox> TIMED_INBOX =
+            new Port<>(TimedInbox.class, "the report of accepted messages that repeat an id");
     public static final Port<TroubleRecords, StoreInstances> INSTANCES =
             new Port<>(StoreInstances.class, "the report of two services on one queue");
     public static final Port<Outbox, ReservingOutbox> RESERVATIONS =
@@ -82,6 +84,7 @@ public record Port<A, P>(Class<P> type, String without) {
                         NOTES.gapIn(records),
                         ARCHIVE.gapIn(records),
                         MARKS.gapIn(store.inbox()),
+                        TIMED_INBOX.gapIn(store.inbox()),
                         INSTANCES.gapIn(store.troubles()),
                         RESERVATIONS.gapIn(store.outbox().outbox()),
                         hasSagas ? SAGA_VERSIONS.gapIn(store.sagaWaits()) : Optional.<String>empty())

@@ -1,6 +1,6 @@
 package dev.tidings.postgres.internal.inbox;
 
-import dev.tidings.internal.ports.MarkingInbox;
+import dev.tidings.internal.ports.TimedInbox;
 import dev.tidings.internal.transaction.LastWrites;
 import dev.tidings.postgres.internal.jdbc.Database;
 import dev.tidings.postgres.internal.jdbc.HeldWrites;
@@ -22,7 +22,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLState;
 
 /** The inbox: one partition for each day of the messages' own times. */
-public final class PostgresInbox implements MarkingInbox {
+public final class PostgresInbox implements TimedInbox {
 
     /** The error of an insert that waited for {@code inbox_rest} while its day got a partition. */
     private static final String MEANWHILE_ANOTHER_PARTITION = "23514";
@@ -50,6 +50,13 @@ public final class PostgresInbox implements MarkingInbox {
         insert into {schema}.inbox (consumer, source, id, time, run)
         select * from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[], ?::text[]) order by 1, 2, 3, 4""";
 
+    /** A row at the epoch stands for all copies, and says nothing about their times. */
+    private static final String FROM_ANOTHER_TIME = """
+        select k.position
+          from unnest(?::text[], ?::text[], ?::text[], ?::timestamptz[]) with ordinality k(consumer, source, id, time, position)
+         where (select min(abs(extract(epoch from i.time - k.time))) from {schema}.inbox i
+                 where (i.consumer, i.source, i.id) = (k.consumer, k.source, k.id) and i.time <> 'epoch') > ?""";
+
     /** A held write lacks this, because a duplicate must keep the commit behind it from running. */
     private static final String UNLESS_KNOWN = " on conflict do nothing";
 
@@ -60,6 +67,7 @@ public final class PostgresInbox implements MarkingInbox {
     private final String add;
     private final String addAll;
     private final String addMarked;
+    private final String fromAnotherTime;
 
     public PostgresInbox(Database database, Schema schema, boolean changesPartitions) {
         this.database = database;
@@ -69,6 +77,7 @@ public final class PostgresInbox implements MarkingInbox {
         this.add = schema.in(ADD);
         this.addAll = schema.in(ADD_ALL);
         this.addMarked = schema.in(ADD_MARKED);
+        this.fromAnotherTime = schema.in(FROM_ANOTHER_TIME);
     }
 
     @Override
@@ -83,6 +92,20 @@ public final class PostgresInbox implements MarkingInbox {
                     while (rows.next()) sightings.add(DeduplicationResult.valueOf(rows.getString(1)));
                 }
                 return sightings;
+            }
+        });
+    }
+
+    @Override
+    public List<InboxKey> knownFromAnotherTime(List<InboxKey> keys, Duration tolerance) throws SQLException {
+        return database.call(connection -> {
+            try (var statement = connection.prepareStatement(fromAnotherTime)) {
+                statement.setLong(bindAll(statement, 0, keys) + 1, tolerance.toSeconds());
+                var found = new ArrayList<InboxKey>();
+                try (var rows = statement.executeQuery()) {
+                    while (rows.next()) found.add(keys.get(rows.getInt(1) - 1));
+                }
+                return found;
             }
         });
     }
