@@ -16,7 +16,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks for the parts of the {@link KnownTopology} before a declaration would hide their loss. Only the supervisor of the
- * publishing connection calls the methods about the marker.
+ * publishing connection calls the methods about the service's marker.
  */
 final class LostParts {
 
@@ -38,7 +40,7 @@ final class LostParts {
 
     private final KnownTopology known;
     private final TopologyMode mode;
-    private final QueueMarkers queueMarkers;
+    private final Set<String> unmarkedQueues = ConcurrentHashMap.newKeySet();
     private @Nullable Long lostAt;
     private @Nullable Long declaredIn;
     private boolean isMarkerChecked;
@@ -48,7 +50,6 @@ final class LostParts {
     LostParts(KnownTopology known, TopologyMode mode) {
         this.known = known;
         this.mode = mode;
-        this.queueMarkers = new QueueMarkers(known);
     }
 
     KnownTopology known() {
@@ -66,16 +67,47 @@ final class LostParts {
     /** Returns whether the part is a queue that is no longer the known one, and notes that. */
     boolean isReplaced(Connection connection, TopologyPart wanted) throws IOException, TimeoutException {
         var part = partOf(wanted);
-        return hasMarker(part) && !queueMarkers.lookFor(connection, part.name());
+        if (!needsMarker(part)) return false;
+        var marker = known.markerOfQueue(part.name());
+        if (!known.expects(marker) || !known.expects(part)) return false;
+        var refusal = ask(connection, new TopologyPart.Exchange(marker.name())::verify);
+        if (refusal == null && known.isPresent(marker)) known.found(marker);
+        if (isMissing(refusal)) known.replaced(part.name());
+        return isMissing(refusal);
     }
 
-    private boolean hasMarker(Part part) {
-        return part.kind() == Kind.QUEUE && mode == TopologyMode.DECLARE;
+    private boolean needsMarker(Part part) {
+        return part.kind() == Kind.QUEUE
+                && mode == TopologyMode.DECLARE
+                && known.marker() != null
+                && !part.name().endsWith(".dlq")
+                && !unmarkedQueues.contains(part.name());
+    }
+
+    /**
+     * The broker deletes this exchange with its only binding, and so with the queue. It is not internal, because an export
+     * of definitions would then have a binding without its source.
+     */
+    private void mark(Connection connection, String queue) throws IOException, TimeoutException {
+        var marker = known.markerOfQueue(queue);
+        var refusal = ask(connection, channel -> {
+            channel.exchangeDeclare(marker.name(), BuiltinExchangeType.DIRECT, true, true, null);
+            channel.queueBind(queue, marker.name(), "marker");
+        });
+        if (refusal == null) known.found(marker);
+        else if (refusal.code() == AMQP.NOT_FOUND || RabbitQueueAdmin.isOutage(refusal))
+            log.info("{} is declared with the next connection: {}", marker.name(), refusal.reason());
+        else if (unmarkedQueues.add(queue) && unmarkedQueues.size() == 1)
+            log.warn(
+                    "cannot notice if somebody replaces the queue {}. Give the user configure and read permission on"
+                            + " ^tidings\\.marker\\., and write permission on each queue. Further queues are not logged ({})",
+                    queue,
+                    refusal.reason());
     }
 
     void found(Connection connection, TopologyPart declared) throws IOException, TimeoutException {
         var part = partOf(declared);
-        if (hasMarker(part)) queueMarkers.declare(connection, part.name());
+        if (needsMarker(part)) mark(connection, part.name());
         if (part.kind() != Kind.BINDING || mode == TopologyMode.DECLARE) known.found(part);
     }
 
@@ -181,16 +213,16 @@ final class LostParts {
         isMarkerChecked = false;
     }
 
-    static boolean isMissing(@Nullable Refusal refusal) {
+    private static boolean isMissing(@Nullable Refusal refusal) {
         return refusal != null && refusal.code() == AMQP.NOT_FOUND && !RabbitQueueAdmin.isOutage(refusal);
     }
 
-    interface Request {
+    private interface Request {
         void on(Channel channel) throws IOException;
     }
 
     /** Returns null if the broker agrees. */
-    static @Nullable Refusal ask(Connection connection, Request request) throws IOException, TimeoutException {
+    private static @Nullable Refusal ask(Connection connection, Request request) throws IOException, TimeoutException {
         try (var channel = Channels.open(connection)) {
             request.on(channel);
             return null;
