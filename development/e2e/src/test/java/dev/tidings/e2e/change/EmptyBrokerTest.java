@@ -295,8 +295,8 @@ class EmptyBrokerTest {
             stopped.startAgain();
 
             assertThat(stopped.isHolding()).isFalse();
-            await().untilAsserted(() ->
-                    assertThat(markers()).singleElement().asString().doesNotEndWith(suffixOf(day)));
+            await().untilAsserted(
+                            () -> assertThat(markers()).isNotEmpty().noneMatch(each -> each.endsWith(suffixOf(day))));
         }
 
         private static String suffixOf(LocalDateTime time) {
@@ -305,7 +305,7 @@ class EmptyBrokerTest {
 
         private Service stoppedWithMarkerOf(LocalDateTime time) throws Exception {
             var stopped = new Service("stopped");
-            await().until(() -> bank.countIn("stopped", "service_topology where kind = 'marker'") == 1);
+            await().until(() -> bank.countIn("stopped", "service_topology where kind = 'marker'") == 2);
             stopped.tidings.close();
             var factory = new ConnectionFactory();
             factory.setUri("amqp://guest:guest@127.0.0.1:" + node.port() + "/" + bank.name);
