@@ -61,22 +61,36 @@ public final class Rounds {
         }
     }
 
+    /**
+     * A compiler works in waves, so the warm-up may end in a lull. While one is busy in most of the rounds, a further
+     * round replaces the oldest.
+     */
     public List<Series> of(List<Competitor> competitors) throws Exception {
-        if (leastWarmUp > 0) warmUp(competitors);
+        int spare = leastWarmUp > 0 ? plan.mostWarmUp() - warmUp(competitors) : 0;
         var measured = new ArrayList<List<Measurement>>();
         for (int i = 0; i < competitors.size(); i++) measured.add(new ArrayList<>());
         var order = new ArrayList<Integer>();
         for (int i = 0; i < competitors.size(); i++) order.add(i);
-        for (int round = 1; round <= plan.rounds(); round++) {
+        for (int round = 1; round <= plan.rounds() + spare; round++) {
             ProgressLine.step(scenario, "round", " " + round);
             for (int i : order) measured.get(i).add(counted(competitors.get(i)));
             Collections.rotate(order, 1);
+            if (round > plan.rounds()) measured.forEach(List::removeFirst);
+            if (round >= plan.rounds() && measured.stream().noneMatch(Rounds::isBusy)) break;
         }
         ProgressLine.end();
         var series = new ArrayList<Series>();
-        for (int i = 0; i < competitors.size(); i++)
-            series.add(new Series(competitors.get(i).name(), competitors.get(i).settings(), measured.get(i)));
+        for (int i = 0; i < competitors.size(); i++) {
+            var competitor = competitors.get(i);
+            if (leastWarmUp > 0 && plan.mostWarmUp() > leastWarmUp && isBusy(measured.get(i)))
+                ProgressLine.tell(scenario, "the compiler of " + competitor.name() + " is still busy; raise --warm-up");
+            series.add(new Series(competitor.name(), competitor.settings(), measured.get(i)));
+        }
         return series;
+    }
+
+    private static boolean isBusy(List<Measurement> rounds) {
+        return rounds.stream().filter(each -> each.compiling() >= SETTLED).count() * 2 > rounds.size();
     }
 
     /** Without a warm-up, a cold JVM on a busy machine may pass no message in a turn. That turn is its warm-up. */
@@ -87,25 +101,24 @@ public final class Rounds {
         return measured;
     }
 
-    /** The competitors take turns, so that each compiler also works during the turns of the others. */
-    void warmUp(List<Competitor> competitors) throws Exception {
+    /**
+     * The competitors take turns, so that each compiler also works during the turns of the others.
+     *
+     * @return the most turns that one competitor has had
+     */
+    int warmUp(List<Competitor> competitors) throws Exception {
         var settled = new int[competitors.size()];
+        int taken = 0;
         for (int turn = 1; turn <= plan.mostWarmUp(); turn++) {
-            boolean isFirst = true;
             for (int i = 0; i < competitors.size(); i++) {
                 var competitor = competitors.get(i);
                 if (competitor.turn() instanceof Warm || (turn > leastWarmUp && settled[i] >= SETTLED_TURNS)) continue;
                 var measured = competitor.turn().take();
-                if (isFirst) ProgressLine.step(scenario, "warm-up ", ".");
-                isFirst = false;
+                if (taken < turn) ProgressLine.step(scenario, "warm-up ", ".");
+                taken = turn;
                 settled[i] = measured.compiling() >= SETTLED ? 0 : settled[i] + 1;
             }
         }
-        for (int i = 0; i < competitors.size(); i++)
-            if (plan.mostWarmUp() > leastWarmUp
-                    && settled[i] == 0
-                    && !(competitors.get(i).turn() instanceof Warm))
-                ProgressLine.tell(
-                        scenario, "the compiler of " + competitors.get(i).name() + " is still busy; raise --warm-up");
+        return taken;
     }
 }
