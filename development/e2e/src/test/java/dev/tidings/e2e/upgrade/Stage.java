@@ -151,7 +151,7 @@ final class Stage implements AutoCloseable {
             assertThat(Files.readAllLines(log))
                     .as(log.toString())
                     .filteredOn(
-                            line -> !line.matches(".* migration of schema \\w+ waits .*")) // it gives way to traffic
+                            line -> !line.matches(".* migration of schema \\w+ waits\\b.*")) // it gives way to traffic
                     .noneMatch(line ->
                             line.contains("ERROR") && !NEW_COLUMN.matcher(line).find());
         System.out.println(name + ": " + ledger.report());
