@@ -141,6 +141,7 @@ final class History implements AutoCloseable {
     private void remind() throws SQLException {
         reminders.makeDue();
         if (!comesTrue(() -> {
+            var unused = fleet.troubles(); // restarts an instance that has died with another service's
             open = reminders.judge(operator.reminded());
             return open.isEmpty() && reminders.areSent();
         })) throw new ViolatedException();
