@@ -29,7 +29,7 @@
     <!-- For the wrappers of Kafka Connect. -->
     <dependency>
       <groupId>dev.tidings</groupId>
-      <artifactId>tidings-jackson</artifactId>
+      <artifactId>tidings-kafka-jackson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -45,6 +45,11 @@
       </dependency>
       <dependency>
         <groupId>dev.tidings</groupId>
+        <artifactId>tidings-kafka-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tidings</groupId>
         <artifactId>tidings-json</artifactId>
         <version>${project.version}</version>
       </dependency>

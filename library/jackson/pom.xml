@@ -14,11 +14,6 @@
   <name>Tidings: Jackson</name>
   <description>The version of Jackson that Tidings' libraries bring. It has no code, and applications do not name it</description>
 
-  <properties>
-    <!-- Wins on Spring Boot 3.5 if the starter comes through another module of the application. -->
-    <jackson.version>${jackson-of-boot.version}</jackson.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -11,4 +11,5 @@
   </dependencyManagement>
 
   <dependencies>@dependencies@</dependencies>
+  @build@
 </project>

@@ -40,7 +40,7 @@ class ReleasedDependenciesTest {
     /** Plain Java names these modules, and a starter brings them or has no use for them. */
     private static final List<String> WITH_NEWEST_JACKSON = List.of("json", "postgres", "operations");
 
-    private static final List<String> NOT_FOR_APPLICATIONS = List.of("cli", "jackson");
+    private static final List<String> NOT_FOR_APPLICATIONS = List.of("cli", "jackson", "kafka-jackson");
 
     /** By module, the clients that it must leave to others. */
     private static final Map<String, List<String>> FOREIGN_CLIENTS = Map.of(
@@ -180,15 +180,32 @@ class ReleasedDependenciesTest {
                 .contains("Arrived: ");
     }
 
-    /** A starter that comes through another module of the application is too far away to win. */
+    @Test
+    void the_modules_of_plain_java_agree_on_the_newest_jackson() throws Exception {
+        var projects = List.of(
+                SmallProject.of(null, "kafka"),
+                SmallProject.of(null, "contracts"),
+                SmallProject.of(null, "kafka", "contracts", "json", "postgres", "rabbitmq"));
+
+        var reactor = SmallProject.resolveConverging("converging", projects);
+
+        for (var project : projects)
+            assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains("jackson-databind-3.2."));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"console", "kafka"})
-    void a_module_for_spring_brings_a_jackson_that_fits_the_oldest_boot(String first) throws Exception {
-        var project = SmallProject.of(OLDEST_BOOT, first);
+    void a_starter_in_another_module_of_the_application_gets_a_jackson_that_fits_the_oldest_boot(String first)
+            throws Exception {
+        var common = SmallProject.of(OLDEST_BOOT, FIRST_STARTER);
+        var project = SmallProject.of(OLDEST_BOOT, first).with(common.coordinates());
 
-        var reactor = SmallProject.resolve("distant-starter", List.of(project));
+        var reactor = SmallProject.resolve("distant-starter", List.of(common, project));
 
-        assertThat(reactor.classPathOf(project.name())).anyMatch(jar -> jar.contains("jackson-databind-3.1."));
+        assertThat(reactor.classPathOf(project.name()))
+                .filteredOn(jar -> jar.matches(".*tools.jackson.core.jackson-.*"))
+                .hasSize(2)
+                .allMatch(jar -> jar.contains("-3.1."));
     }
 
     private static Stream<String> starters() {

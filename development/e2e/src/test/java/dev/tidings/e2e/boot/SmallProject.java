@@ -29,8 +29,19 @@ record SmallProject(@Nullable String boot, List<String> modules, List<String> ot
     }
 
     static Reactor resolve(String name, Collection<SmallProject> projects) throws IOException, InterruptedException {
+        return resolve(name, projects, "");
+    }
+
+    /** Fails if a project's dependencies ask for two versions of one library. */
+    static Reactor resolveConverging(String name, Collection<SmallProject> projects)
+            throws IOException, InterruptedException {
+        return resolve(name, projects, Files.readString(SOURCES.resolve("convergence.xml")));
+    }
+
+    private static Reactor resolve(String name, Collection<SmallProject> projects, String build)
+            throws IOException, InterruptedException {
         var poms = new LinkedHashMap<String, String>();
-        for (var project : projects) poms.put(project.name(), project.pom());
+        for (var project : projects) poms.put(project.name(), project.pom().replace("@build@", build));
         return new Reactor(Path.of("target/dependencies", name), poms);
     }
 
@@ -40,6 +51,11 @@ record SmallProject(@Nullable String boot, List<String> modules, List<String> ot
 
     String name() {
         return (boot == null ? "plain" : boot) + "_" + String.join("_", modules) + (others.isEmpty() ? "" : "_more");
+    }
+
+    /** Returns what another project of the same reactor names to depend on this one. */
+    String coordinates() {
+        return "org.example:on-" + name() + ":1.0";
     }
 
     private String pom() throws IOException {

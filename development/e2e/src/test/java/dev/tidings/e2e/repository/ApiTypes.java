@@ -21,7 +21,7 @@ final class ApiTypes {
         return ARTIFACT.matcher(Files.readString(Checkout.module("bom").resolve("pom.xml")))
                 .results()
                 .map(artifact -> artifact.group(1))
-                .filter(module -> !module.matches("bom|cli|jackson|operations|console|spring-boot-(dev|starter.*)"))
+                .filter(module -> !module.matches("bom|cli|.*jackson|operations|console|spring-boot-(dev|starter.*)"))
                 .toList();
     }
 

@@ -1,0 +1,22 @@
+<build>
+  <plugins>
+    <plugin>
+      <artifactId>maven-enforcer-plugin</artifactId>
+      <version>3.6.2</version>
+      <executions>
+        <execution>
+          <goals><goal>enforce</goal></goals>
+          <configuration>
+            <skip>false</skip>
+            <rules>
+              <dependencyConvergence>
+                <!-- The clients of the brokers ask for version 1. -->
+                <excludes><exclude>org.slf4j:slf4j-api</exclude></excludes>
+              </dependencyConvergence>
+            </rules>
+          </configuration>
+        </execution>
+      </executions>
+    </plugin>
+  </plugins>
+</build>
