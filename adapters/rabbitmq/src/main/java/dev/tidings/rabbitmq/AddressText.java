@@ -115,6 +115,11 @@ final class AddressText {
         return new Address(name, behind.isEmpty() ? defaultPort : port(behind));
     }
 
+    /** Returns whether an address can have this host without brackets. */
+    static boolean isName(String host) {
+        return HOST.matcher(host).matches();
+    }
+
     /** @param text the port with its colon */
     private static int port(String text) {
         int port = text.matches(":[0-9]{1,5}") ? Integer.parseInt(text.substring(1)) : 0;

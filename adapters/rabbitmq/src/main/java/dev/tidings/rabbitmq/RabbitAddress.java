@@ -129,7 +129,7 @@ public final class RabbitAddress {
     }
 
     static String text(Address host) {
-        return host.getHost().indexOf(':') < 0
+        return AddressText.isName(host.getHost())
                 ? host.getHost() + ":" + host.getPort()
                 : "[" + host.getHost() + "]:" + host.getPort();
     }

@@ -41,6 +41,8 @@ class RabbitAddressTest {
         "amqp://u:p:q@rabbit, rabbit:5672",
         "amqp://u:p@[::1]:5673, [::1]:5673",
         "amqp://u:p@[::1], [::1]:5672",
+        "amqp://u:p@[127.0.0.1], 127.0.0.1:5672",
+        "amqp://u:p@[.], [.]:5672",
         "amqp://u:p@rabbit.example., rabbit.example.:5672",
     })
     void hosts_are_read_as_people_write_them(String address, String told) {
