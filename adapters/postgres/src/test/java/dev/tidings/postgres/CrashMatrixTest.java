@@ -2,6 +2,7 @@ package dev.tidings.postgres;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.tidings.Backoff;
@@ -16,6 +17,8 @@ import dev.tidings.fixtures.SharedPrograms;
 import dev.tidings.testkit.crash.CrashMatrix;
 import dev.tidings.testkit.crash.CrashSchedule;
 import dev.tidings.testkit.crash.TidingsTest;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Handlers with SQL, through every crash. The test has its own database, because it changes the clock. */
 @Tag("faults")
@@ -45,6 +50,7 @@ class CrashMatrixTest {
     record CoinsCounted(@Subject String machine, int total) {}
 
     private static final HikariDataSource pool = new HikariDataSource();
+    private static final PrintStream log = System.err;
     private static EmbeddedDatabase server;
 
     @RegisterExtension
@@ -65,10 +71,13 @@ class CrashMatrixTest {
                 + "alter function tidings.outbox_remove set search_path from current");
         execute("create table till (machine text primary key, total int not null)");
         execute("insert into till values ('one', 0), ('two', 0)");
+        // A wait for the real log would change a schedule, and this logger has no switch.
+        System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     }
 
     @AfterAll
     static void stop() {
+        System.setErr(log);
         pool.close();
         server.close();
     }
@@ -129,6 +138,25 @@ class CrashMatrixTest {
 
         // Only some of the crashes, because all of them take a minute.
         for (long number = 0; number < 100; number += 20) crashes.replay(number, counting);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {901_000, 901_001, 901_002, 901_003, 901_004, 901_005})
+    void a_schedule_that_runs_first_in_a_database_is_the_same_as_later(long number) throws Exception {
+        TidingsTest.Scenario failing =
+                schedule -> till(schedule).instances(2).invariant("nothing", outcome -> fail("never"));
+        execute("""
+            do $$ declare day regclass; begin
+                for day in select oid from pg_class where relname ~ '^inbox_[0-9]{8}$' loop
+                    execute format('drop table %s', day);
+                end loop;
+            end $$""");
+        var matrix = TidingsTest.on(pool, PostgresStore::of);
+
+        var first = found(() -> matrix.replay(number, failing));
+        var later = found(() -> matrix.replay(number, failing));
+
+        assertThat(first).contains("dies several times: ").isEqualTo(later);
     }
 
     @Test

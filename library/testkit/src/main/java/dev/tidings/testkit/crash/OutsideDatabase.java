@@ -7,17 +7,25 @@ import dev.tidings.testkit.internal.simulation.Simulation;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A PostgreSQL database in one schedule. It uses simulated time, and connections end with their process. */
 final class OutsideDatabase implements CrashDatabase {
+
+    private static final Logger log = LoggerFactory.getLogger(OutsideDatabase.class);
+
+    private static final Duration KEEPS_ALL = Duration.ofDays(36_500);
 
     private final Simulation simulation;
     private final DataSource dataSource;
@@ -126,9 +134,20 @@ final class OutsideDatabase implements CrashDatabase {
     public void close() throws SQLException {
         try {
             leave();
+            prepareInbox();
+            leave();
         } finally { // otherwise, the next schedule would see this one's data
             aside.execute(restoration.sql());
             aside.end();
+        }
+    }
+
+    /** The restoration covers only rows. A service that has to create partitions would run another schedule. */
+    private void prepareInbox() {
+        try {
+            seen.inbox().keep(Map.of(), KEEPS_ALL);
+        } catch (SQLException | RuntimeException e) {
+            log.debug("the inbox cannot be prepared, and the service will report why: {}", e.toString());
         }
     }
 }

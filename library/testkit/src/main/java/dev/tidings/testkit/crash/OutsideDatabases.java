@@ -50,7 +50,9 @@ final class OutsideDatabases implements CrashSchedule.Databases {
 
     @Override
     public void prepare() throws SQLException {
-        if (restoration == null) restoration = prepared();
+        if (restoration != null) return;
+        restoration = prepared();
+        open(new Simulation(0)).close(); // the first schedule finds the database as each later one does
     }
 
     private Restoration prepared() throws SQLException {

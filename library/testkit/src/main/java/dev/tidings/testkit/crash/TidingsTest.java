@@ -39,8 +39,8 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
  * Immutable: each setting returns a new object. Needs JDK 24 or newer and {@code --add-opens
  * java.base/java.lang=ALL-UNNAMED}.
  *
- * <p>Turn off the logger {@code dev.tidings} in these tests. Thousands of schedules log a lot, and a simulated process
- * that dies while it waits for the log's lock can block the log forever.
+ * <p>Turn off the logger {@code dev.tidings} in these tests. Thousands of schedules log a lot. A wait for the log's
+ * lock changes a schedule, and a simulated process that dies during that wait can block the log forever.
  */
 public final class TidingsTest implements TestTemplateInvocationContextProvider {
 
